@@ -27,6 +27,7 @@ internal sealed class BatchTable
     private readonly LogHome _home;
     private readonly CutTable _cuts;
     private readonly SavedEnd _saved;
+    private readonly WalToken _token;
     private readonly Statement _selectEnd;
     private readonly Statement _selectRange;
 
@@ -51,6 +52,7 @@ internal sealed class BatchTable
         _home = new LogHome(file);
         _cuts = new CutTable(file);
         _saved = new SavedEnd(file);
+        _token = new WalToken(file);
         _selectEnd = file.Prepare("SELECT coalesce(max(id), 0) FROM batch");
         _selectRange = file.Prepare(SelectRange);
         End = ReadEnd();
@@ -77,14 +79,31 @@ internal sealed class BatchTable
             for (var i = 0; i < batches.Count; i++) Insert(batches[i]);
         });
         End = ReadEnd();
+        _token.RenewIfDue();
     }
 
     /// <summary>Notes that a saved state belongs to the log up to a row.</summary>
     /// <exception cref="FeedStorageException">That could not be written.</exception>
-    public void NoteSaved(ReadOnlyMemory<byte> state, long end) => InTransaction(() => _saved.Write(state.Span, end));
+    public void NoteSaved(ReadOnlyMemory<byte> state, long end)
+    {
+        InTransaction(() => _saved.Write(state.Span, end));
+        RenewToken();
+    }
 
     /// <inheritdoc cref="SavedEnd.Find"/>
-    public long? FindEnd(ReadOnlyMemory<byte> state) => _saved.Find(state.Span);
+    /// <remarks>Without a proof, the write-ahead log may belong to another file. Only reading all batches shows that.</remarks>
+    public long? FindEnd(ReadOnlyMemory<byte> state) => _file.HadLog && !_token.ProvesLog() ? null : _saved.Find(state.Span);
+
+    /// <summary>Creates the index of lookups, unless it exists.</summary>
+    /// <exception cref="FeedStorageException">The file is damaged, or the index could not be written.</exception>
+    public void EnsureIndex()
+    {
+        if (_file.HasInSchema("batch_by_sequence")) return;
+
+        // The batches were not read yet. In a damaged file, the new pages could overwrite some.
+        _file.CheckStructure(withIndexes: false);
+        InTransaction(() => _file.Execute(SavedEnd.CreateIndex));
+    }
 
     /// <summary>
     /// Records under which source this peer writes, and fork proofs, all or none. With a new source a copy becomes a log of its own.
@@ -122,6 +141,7 @@ internal sealed class BatchTable
         InTransaction(() => _setReplays.Bind(1, 0L).Run());
         if (_wasRead && _cuts.HasRemains) _cuts.RemoveRemains();
         else new LogRewrite(_file).DeleteCopy();
+        if (_saved.Exists) RenewToken();
     }
 
     /// <summary>Reads the cut.</summary>
@@ -276,6 +296,11 @@ internal sealed class BatchTable
 
             select.Reset();
         }
+    }
+
+    private void RenewToken()
+    {
+        if (_wasRead && !_file.IsDamaged) _token.Renew();
     }
 
     private long ReadEnd()

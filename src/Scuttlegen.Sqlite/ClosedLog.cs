@@ -59,9 +59,10 @@ internal static class ClosedLog
         }
     }
 
-    private static List<StoredBatch> TryRead(string path, Source source, ulong firstSequence, ulong lastSequence)
+    /// <summary>Opens the file without its write-ahead log. It takes no lock, so another store can open the log meanwhile.</summary>
+    /// <exception cref="FeedStorageException">It cannot be opened.</exception>
+    public static SqliteConnection Connect(string path)
     {
-        // Without a lock, so that another store can open the log meanwhile.
         var options = new SqliteConnectionStringBuilder
         {
             // Separators are escaped too. SQLite refuses a URI with a host, as that of a network share has.
@@ -69,16 +70,22 @@ internal static class ClosedLog
             Mode = SqliteOpenMode.ReadOnly,
             Pooling = false,
         };
-        using var connection = new SqliteConnection(options.ConnectionString);
+        var connection = new SqliteConnection(options.ConnectionString);
         try
         {
             connection.Open();
+            return connection;
         }
         catch (SqliteException refused)
         {
+            connection.Dispose();
             throw SqliteErrors.ToException(refused, path);
         }
+    }
 
+    private static List<StoredBatch> TryRead(string path, Source source, ulong firstSequence, ulong lastSequence)
+    {
+        using var connection = Connect(path);
         Span<byte> bytes = stackalloc byte[Source.Size];
         source.CopyTo(bytes);
         using var find = new Statement(connection.Handle!, path, "SELECT id FROM source WHERE source = ?1");

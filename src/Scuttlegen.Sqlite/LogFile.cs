@@ -71,6 +71,12 @@ internal sealed class LogFile : IDisposable
     /// </summary>
     public bool HadLog { get; }
 
+    /// <summary>If <see cref="HadLog"/> is set: the <see cref="WalToken"/> that the file alone had then.</summary>
+    public long? TokenWithoutLog { get; private set; }
+
+    /// <summary>Whether the write-ahead log must not be written back, because it may belong to another file.</summary>
+    public bool IsDamaged => _isDamaged;
+
     /// <summary>How far this peer has written, as remembered beside the log.</summary>
     public LogMarks Marks => _lock.Marks;
 
@@ -238,6 +244,7 @@ internal sealed class LogFile : IDisposable
 
     private void OpenOrCreate(StoreId store, Source selfOfNew)
     {
+        if (HadLog) TokenWithoutLog = WalToken.ReadFromFile(Path);
         Connect();
 
         // Exclusive before the first access: the write-ahead log then needs no shared memory, and nobody can so much as read beside us. EXTRA is FULL,
@@ -298,6 +305,19 @@ internal sealed class LogFile : IDisposable
             throw SqliteErrors.Damaged(Path, "it does not say whose it is");
         Self = new Source(select.GetBlob(1));
         return new StoreId(select.GetBlob(0));
+    }
+
+    /// <summary>Whether the log has a table or an index. The name must be a constant.</summary>
+    /// <exception cref="FeedStorageException">The schema cannot be read.</exception>
+    public bool HasInSchema(string name) =>
+        Query($"SELECT count(*) FROM sqlite_schema WHERE name = '{name}'", static row => row.GetInt64(0)) > 0;
+
+    /// <summary>Checks SQLite's pages, and with <paramref name="withIndexes"/> also whether the indexes match their tables.</summary>
+    /// <exception cref="FeedStorageException">The file is damaged, or cannot be read.</exception>
+    public void CheckStructure(bool withIndexes)
+    {
+        var answer = Query(withIndexes ? "PRAGMA integrity_check(1)" : "PRAGMA quick_check(1)", static row => row.GetText(0));
+        if (answer != "ok") throw SqliteErrors.Damaged(Path, answer.ReplaceLineEndings(" "));
     }
 
     /// <summary>Reads the one row of an answer.</summary>

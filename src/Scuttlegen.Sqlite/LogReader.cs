@@ -77,6 +77,10 @@ internal sealed class LogReader : IDisposable
     /// <inheritdoc cref="KeyValueTable.Check"/>
     public void CheckValues(CancellationToken cancellationToken) => new KeyValueTable(_file).Check(cancellationToken);
 
+    /// <summary>Checks SQLite's pages and indexes.</summary>
+    /// <exception cref="FeedStorageException">They are damaged.</exception>
+    public void CheckStructure() => _file.CheckStructure(withIndexes: true);
+
     /// <summary>Counts the batches.</summary>
     /// <exception cref="FeedStorageException">The log is damaged.</exception>
     public long CountBatches() => _file.Query("SELECT count(*) FROM batch", static row => row.GetInt64(0));

@@ -12,13 +12,17 @@ namespace Scuttlegen.Sqlite;
 /// </remarks>
 internal sealed class SavedEnd(LogFile file)
 {
-    // A store reads single batches only if it has opened from a saved state, so only then does it need the index.
-    private const string Schema = """
+    /// <summary>Creates the index of lookups. A log needs it only once batches can be left in it.</summary>
+    public const string CreateIndex = "CREATE INDEX IF NOT EXISTS batch_by_sequence ON batch (source, first_sequence)";
+
+    private const string Schema = $"""
         CREATE TABLE IF NOT EXISTS saved (
           id INTEGER PRIMARY KEY CHECK (id = 1), last_batch INTEGER NOT NULL, state_hash BLOB NOT NULL
         ) STRICT;
-        CREATE INDEX IF NOT EXISTS batch_by_sequence ON batch (source, first_sequence);
+        {CreateIndex};
         """;
+
+    public bool Exists => file.HasInSchema("saved");
 
     /// <summary>Notes in the running transaction that a state belongs to the log up to a batch.</summary>
     /// <exception cref="FeedStorageException">It cannot be written.</exception>
@@ -38,9 +42,7 @@ internal sealed class SavedEnd(LogFile file)
     /// <exception cref="FeedStorageException">The file is damaged there, or cannot be read.</exception>
     public long? Find(ReadOnlySpan<byte> state)
     {
-        // The write-ahead log may belong to another file. Only reading all batches shows that.
-        if (file.HadLog || file.Query("SELECT count(*) FROM sqlite_schema WHERE name = 'saved'", static row => row.GetInt64(0)) == 0)
-            return null;
+        if (!Exists) return null;
         using var select = new Statement(file.Database, file.Path, "SELECT last_batch FROM saved WHERE state_hash = ?1");
         return select.Bind(1, SHA256.HashData(state)).Step() ? select.GetInt64(0) : null;
     }

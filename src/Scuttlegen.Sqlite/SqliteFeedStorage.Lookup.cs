@@ -24,8 +24,8 @@ public sealed partial class SqliteFeedStorage
 
     /// <inheritdoc/>
     /// <remarks>
-    /// After a crash there is no such place. The next opening then reads and checks all batches, because a write-ahead log that was left
-    /// beside the file may belong to another one.
+    /// After a crash there is such a place only if the write-ahead log is proved to continue the file. It may belong to a file that a
+    /// backup has replaced.
     /// </remarks>
     /// <exception cref="InvalidOperationException">The storage is not open, or no longer.</exception>
     public ValueTask<long?> FindEndAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken = default)
@@ -39,6 +39,9 @@ public sealed partial class SqliteFeedStorage
     /// <exception cref="InvalidOperationException">The storage is not open, or no longer.</exception>
     public IAsyncEnumerable<StoredBatch> ReadAfterAsync(long end, CancellationToken cancellationToken = default) =>
         ReadAsync(end, passesCovered: true, cancellationToken);
+
+    async ValueTask Storage.IIndexedStorage.EnsureIndexAsync(CancellationToken cancellationToken) =>
+        await Task.Run(() => Use(static table => table.EnsureIndex()), cancellationToken).ConfigureAwait(false);
 
     /// <inheritdoc/>
     /// <remarks>This also works after the storage was disposed, as long as the file is there.</remarks>

@@ -13,7 +13,7 @@ namespace Scuttlegen.Sqlite;
 /// (<c>-lock</c>). The store's state is beside it, too (<c>-state</c>), so that it opens fast; that file may be deleted.
 /// </remarks>
 public sealed partial class SqliteFeedStorage
-    : IFeedStorage, ICutStorage, ICopyAware, IHighWaterMarks, ISavedStates, IBatchLookup, Backups.IBackupSource
+    : IFeedStorage, ICutStorage, ICopyAware, IHighWaterMarks, ISavedStates, IBatchLookup, Backups.IBackupSource, Storage.IIndexedStorage
 {
     private readonly Lock _gate = new();
     private readonly List<LogBackup> _backups = [];
@@ -146,7 +146,14 @@ public sealed partial class SqliteFeedStorage
     /// <exception cref="ArgumentException"><paramref name="path"/> is empty, names a folder, or is no path.</exception>
     /// <exception cref="FeedStorageException">There is such a file already, it cannot be written, or the log cannot be read.</exception>
     /// <exception cref="InvalidOperationException">The storage is not open, or was closed before the backup was complete.</exception>
-    public async Task BackupAsync(string path, CancellationToken cancellationToken = default)
+    public Task BackupAsync(string path, CancellationToken cancellationToken = default) =>
+        WriteBackupAsync(path, verifies: false, cancellationToken);
+
+    // An automatic backup displaces an older one, so it must be good.
+    Task Backups.IBackupSource.BackupAsync(string path, CancellationToken cancellationToken) =>
+        WriteBackupAsync(path, verifies: true, cancellationToken);
+
+    private async Task WriteBackupAsync(string path, bool verifies, CancellationToken cancellationToken)
     {
         var target = new SqliteFeedStorage(path).Path;
         if (System.IO.File.Exists(target)) throw SqliteErrors.BackupExists(target);
@@ -156,6 +163,7 @@ public sealed partial class SqliteFeedStorage
         try
         {
             await Task.Run(() => CopyToAsync(unfinished, cancellationToken), cancellationToken).ConfigureAwait(false);
+            if (verifies) BackupCheck.Run(unfinished, Path, cancellationToken);
 
             // Taking the name fails if there is one of that name; moving without overwriting would only look before.
             using (System.IO.File.OpenHandle(target, FileMode.CreateNew, FileAccess.Write))

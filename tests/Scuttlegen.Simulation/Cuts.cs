@@ -98,4 +98,7 @@ internal enum Extras
 
     /// <summary>Some obstacles stay, and the sync status has to show them (<see cref="StatusScenario"/>).</summary>
     Status = 8,
+
+    /// <summary>Peers keep only a few updates in memory.</summary>
+    Unloading = 16,
 }

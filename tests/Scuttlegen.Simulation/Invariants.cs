@@ -10,6 +10,8 @@ namespace Scuttlegen.Simulation;
 /// <param name="withCopies">Whether disks were copied. Then updates may have been re-issued with other stamps.</param>
 internal sealed class Invariants(World world, Dispatches dispatches, IReadOnlyList<SimulatedPeer> peers, Cuts cuts, bool withCopies = false)
 {
+    private readonly RangeChecks _ranges = new(world);
+
     /// <summary>Whether peers have admissions, which may delay batches of other peers.</summary>
     public bool HasAdmissions { get; init; }
 
@@ -30,7 +32,19 @@ internal sealed class Invariants(World world, Dispatches dispatches, IReadOnlyLi
     {
         if (!peer.IsUp) return;
         var history = peer.Replica.GetHistory();
-        CheckHistory(peer, history, [.. history]);
+        Update[] updates;
+        try
+        {
+            updates = [.. history];
+        }
+        catch (HistoryCutException) when (history.Cut?.Hash != peer.Replica.Cut?.Hash)
+        {
+            // The disk is pruned already, and the history is about to begin with the cut.
+            return;
+        }
+
+        CheckHistory(peer, history, updates);
+        if (peer.Limits is not null) _ranges.Check(peer, history, updates);
     }
 
     /// <summary>Checks all peers after they have had time to exchange all updates.</summary>
@@ -66,6 +80,7 @@ internal sealed class Invariants(World world, Dispatches dispatches, IReadOnlyLi
                 () => $"cannot read {peer.Replica.GetStatistics().BatchesUndecryptable} batches, although it has all keys");
             CheckHistory(peer, history, updates);
             CheckTimeTravel(peer, history, updates);
+            if (peer.Limits is not null) _ranges.Check(peer, history, updates);
             CheckDisk(peer, updates);
             CheckBuffers(peer);
             CheckEvents(peer, hasForged);
@@ -279,7 +294,7 @@ internal sealed class Invariants(World world, Dispatches dispatches, IReadOnlyLi
             : $"it lacks {missing.Count}, among them {missing[0]}";
     }
 
-    private static void Require(bool holds, SimulatedPeer peer, Func<string> otherwise)
+    public static void Require(bool holds, SimulatedPeer peer, Func<string> otherwise)
     {
         if (!holds) throw new InvalidOperationException($"{peer} {otherwise()}.");
     }

@@ -32,7 +32,7 @@ if (!TryRead("--seeds", searches ? int.MaxValue : 1000, out var seeds)
     Console.Error.WriteLine(
         "Usage: dotnet run -c Release --project tests/Scuttlegen.Simulation -- "
         + "[--search MINUTES] [--seeds N] [--first S] "
-        + "[--plain] [--copies] [--cuts] [--authority] [--status] [--host] [--decisions] [--archive] [--trace]");
+        + "[--plain] [--copies] [--cuts] [--unloading] [--authority] [--status] [--host] [--decisions] [--archive] [--trace]");
     return 2;
 }
 
@@ -45,6 +45,7 @@ if (searches)
 if (hostMode is not null)
     return RunHost([.. Enumerable.Range(first, seeds)]);
 var extras = (args.Contains("--copies") ? Extras.Copies : Extras.None) | (args.Contains("--cuts") ? Extras.Cuts : Extras.None);
+if (args.Contains("--unloading")) extras |= Extras.Unloading;
 if (args.Contains("--authority")) extras = Extras.Authority;
 if (args.Contains("--status")) extras = Extras.Status;
 var watch = Stopwatch.StartNew();

@@ -10,8 +10,12 @@ internal static class Runs
         string.Create(CultureInfo.InvariantCulture, $"dotnet run -c Release --project tests/Scuttlegen.Simulation -- --first {seed} ")
             + "--seeds 1 "
             + (extras.HasFlag(Extras.Authority) ? "--authority " : "")
+            + (extras.HasFlag(Extras.Unloading) ? "--unloading " : "")
             + (extras.HasFlag(Extras.Status) ? "--status " : "")
             + $"{(extras.HasFlag(Extras.Copies) ? "--copies " : "")}{(extras.HasFlag(Extras.Cuts) ? "--cuts " : "")}--trace";
+
+    /// <summary>Unloading, combined in turn with copies, cuts, both and neither. Other parts of a scenario use the lower digits.</summary>
+    public static Extras UnloadingFor(int seed) => Extras.Unloading | (Extras)(seed / 11 % 4);
 
     /// <summary>Runs one seed.</summary>
     /// <returns>The failure; <see langword="null"/> if the seed passed.</returns>

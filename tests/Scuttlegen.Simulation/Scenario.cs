@@ -37,6 +37,7 @@ internal sealed class Scenario : IScenario
     private readonly bool _hasTinyFrames;
     private readonly bool _withCopies;
     private readonly bool _withCuts;
+    private readonly bool _withUnloading;
     private readonly Cuts _cuts;
     private readonly bool _isSigned;
     private readonly bool _hasQuotas;
@@ -57,6 +58,7 @@ internal sealed class Scenario : IScenario
     public Scenario(int seed, Extras extras = Extras.None, Action<string>? trace = null)
     {
         (_withCopies, _withCuts) = (extras.HasFlag(Extras.Copies), extras.HasFlag(Extras.Cuts));
+        _withUnloading = extras.HasFlag(Extras.Unloading);
         _world = new World(seed, trace);
         _hasAdmissions = seed % 4 == 3;
         _isSigned = seed % 8 >= 4;
@@ -176,6 +178,9 @@ internal sealed class Scenario : IScenario
         {
             ReachesEveryPeer = _network.Topology == Topology.All,
             HasCopies = _withCopies,
+
+            // The second peer never unloads. All others must agree with it.
+            Limits = _withUnloading && _peers.Count != 1 ? new UnloadLimits(_world.Random.Next(8, 100), 100 << _world.UpTo(10)) : null,
             IsSigned = _isSigned,
             ComparesAlways = _comparesAlways,
             MaxFrameBytes = _hasTinyFrames
@@ -202,7 +207,7 @@ internal sealed class Scenario : IScenario
             });
         }
 
-        for (var i = 0; i < 3; i++)
+        for (var i = 0; i < (_withUnloading ? 12 : 3); i++)
         {
             var peer = Pick();
             _world.Schedule(_world.Between(0, work), () => _invariants.CheckNow(peer));

@@ -13,6 +13,7 @@ internal static class Search
         Of("--plain", Extras.None),
         Of("--copies", Extras.Copies),
         Of("--cuts", Extras.Cuts),
+        new("--unloading", Environment.ProcessorCount, static seed => Runs.Run(seed, Runs.UnloadingFor(seed), trace: null, out _)),
         Of("--authority", Extras.Authority),
         Of("--status", Extras.Status),
         new("--host", Threads: 1, static seed => HostRuns.Run(seed, "--host", trace: null, out _)),

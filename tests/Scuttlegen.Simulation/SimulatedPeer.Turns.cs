@@ -137,7 +137,9 @@ internal sealed partial class SimulatedPeer
         _world.See("a covered batch forgotten", Disk.Forget(output.Forgotten));
         Disk.Append(output.Batches);
         Stored?.Invoke(output.Batches);
+        var loaded = replica.Parts.Timeline.LoadedCount;
         var stored = _turns!.Stored();
+        if (replica.Parts.Timeline.LoadedCount < loaded) _world.See("updates unloaded");
         Acknowledge(stored.DurableCount, output.Batches);
         if (stored.Frames.Sum(item => (long)item.Frame.Length) > MaxBytesPerTurn)
             throw new InvalidOperationException($"{this} has more than {MaxBytesPerTurn} bytes to send at once.");

@@ -120,6 +120,9 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     /// <summary>Whether disks are copied. Then updates may be re-issued with other stamps.</summary>
     public bool HasCopies { get; init; }
 
+    /// <summary>How much it keeps in memory; <see langword="null"/> if it never unloads.</summary>
+    public UnloadLimits? Limits { get; init; }
+
     /// <summary>Whether the next append fails.</summary>
     public bool IsDiskFull { get; set; }
 
@@ -258,6 +261,7 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         if (NotesCrashes && replica.Authority is { } authority)
             replica.With(Sync.Probation.LoadAsync(authority, Disk.Values, NullLogger.Instance, default).AsTask().GetAwaiter().GetResult());
         if (replica.Authority?.Confirmer.Probation is not null) _world.See("an authority on probation");
+        var unloader = AddUnloader(replica);
         var saver = _states is null ? null : new StateSaver<Board>(replica, _states, Fingerprint.Of(Table), NullLogger.Instance);
         replica.Context.Modules.Add(saver);
         saver?.FewestUpdates = random.Next(1, 12);
@@ -268,8 +272,15 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         IEnumerable<StoredBatch> all = replica.Cut is null ? Disk.Batches : Disk.BatchesAfterCut;
         var later = saver?.ReadNewBatches(CancellationToken.None)
             ?? saver?.ReadPackedAsync(all.ToAsyncEnumerable, static () => default).AsTask().GetAwaiter().GetResult();
-        foreach (var batch in later?.ToBlockingEnumerable() ?? all) replica.Load(batch);
+        foreach (var batch in later?.ToBlockingEnumerable() ?? all)
+        {
+            replica.Load(batch);
+            unloader?.BatchLoaded();
+        }
+
         replica.Loaded();
+        if (unloader is not null && replica.UpdateCount > 0 && replica.Parts.Timeline is { LoadedCount: 0, SavedCount: 0 })
+            _world.See("an opening that keeps no update");
         if (_states is { HasState: true })
             _world.See(replica.Parts.Timeline.SavedCount > 0 ? "an opening from a saved state" : "a saved state that does not fit");
         if (replica.Parts.Timeline.Confirmed?.Folded is { SavedCount: 0 }) _world.See("a confirmed state folded again after an upgrade");
@@ -341,6 +352,15 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     }
 
     public override string ToString() => Name;
+
+    private HistoryUnloader<Board>? AddUnloader(Replica<Board> replica)
+    {
+        if (Limits is null) return null;
+        replica.Parts.Timeline.Limits = Limits;
+        var unloader = new HistoryUnloader<Board>(replica, new SimulatedStates(_world, () => Disk, leavesStored: true));
+        replica.Context.Modules.Add(unloader);
+        return unloader;
+    }
 
     private void WakeForInput()
     {

@@ -4,7 +4,7 @@ namespace Scuttlegen.Simulation;
 /// <param name="world">Counts what happens.</param>
 /// <param name="disk">Returns the peer's present disk.</param>
 /// <param name="leavesStored">Whether an opening may leave old batches on the disk, and read them when they are needed.</param>
-internal sealed class SimulatedStates(World world, Func<SimulatedDisk> disk, bool leavesStored) : ISavedStates, IBatchLookup
+internal sealed class SimulatedStates(World world, Func<SimulatedDisk> disk, bool leavesStored) : ISavedStates, Storage.IIndexedStorage
 {
     private byte[] _state = [];
 
@@ -19,6 +19,8 @@ internal sealed class SimulatedStates(World world, Func<SimulatedDisk> disk, boo
         _state = state.ToArray();
         return default;
     }
+
+    public ValueTask EnsureIndexAsync(CancellationToken cancellationToken = default) => default;
 
     public ValueTask NoteEndAsync(ReadOnlyMemory<byte> state, long end, CancellationToken cancellationToken = default)
     {

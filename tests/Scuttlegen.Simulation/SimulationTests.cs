@@ -36,6 +36,20 @@ public class SimulationTests
     [MemberData(nameof(Blocks))]
     public void Peers_converge_and_lose_no_update_when_logs_are_cut(int block) => Assert.Empty(Run(Extras.Cuts, block).Failures);
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Peers_that_unload_agree_with_one_that_does_not(int extras)
+    {
+        var seen = new HashSet<string>();
+        var seeds = QuickRun.Shorten(30);
+        Assert.Empty(Runs.RunAll(first: 0, seeds, Extras.Unloading | (Extras)extras, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)));
+        Assert.Contains("updates unloaded", seen);
+        if (!QuickRun.IsOn) Assert.Contains("an opening that keeps no update", seen);
+    }
+
     [Fact]
     public void Peers_that_are_up_to_date_and_run_the_same_build_have_the_same_state()
     {

@@ -99,7 +99,7 @@ public sealed class StoredBatchesTests : IDisposable
 
     [Theory]
     [InlineData("a backup")]
-    [InlineData("a crash")]
+    [InlineData("a crash without a proof")]
     [InlineData("another state")]
     public async Task All_batches_are_read_if_the_file_may_have_changed(string how)
     {
@@ -113,15 +113,13 @@ public sealed class StoredBatchesTests : IDisposable
             await WriteAsync();
             File.Copy(Log + "-backup", Log, overwrite: true);
         }
-        else if (how == "a crash")
+        else if (how == "a crash without a proof")
         {
-            await using var open = await OpenAsync(new CountingStorage(Log));
-            await open.DispatchAsync(new Added(1), Cancel);
-            batches++;
-            var copy = _folder.Snapshot(Log, "copy.db");
-            await open.DisposeAsync();
-            File.Copy(copy, Log, overwrite: true);
-            File.Copy(copy + "-wal", Log + "-wal");
+            // Earlier releases open the log like this.
+            await using var earlier = new SqliteFeedStorage(Log);
+            await earlier.OpenAsync(StoreId.Create("Ledger", ""), Cancel);
+            await earlier.WriteValueAsync("key", new byte[1], Cancel);
+            await CrashAsync(earlier);
         }
         else
         {
@@ -132,7 +130,54 @@ public sealed class StoredBatchesTests : IDisposable
         var storage = new CountingStorage(Log);
         await using var store = await OpenAsync(storage);
         Assert.Equal(batches, storage.Loaded);
-        Assert.Equal(how == "a crash" ? Written + 1 : Written, store.History.Count);
+        Assert.Equal(Written, store.History.Count);
+    }
+
+    [Fact]
+    public async Task After_each_crash_only_the_batches_after_the_saved_state_are_read()
+    {
+        await WriteAsync();
+        for (var crashes = 0; crashes < 3; crashes++)
+        {
+            var storage = new CountingStorage(Log);
+            await using var store = await OpenAsync(storage);
+            Assert.Equal((crashes, Written + crashes), (storage.Loaded, store.History.Count));
+            await store.DispatchAsync(new Added(1), Cancel);
+            await CrashAsync(store);
+        }
+    }
+
+    [Fact]
+    public async Task An_opening_checks_no_signature_of_another_peers_unchanged_feed()
+    {
+        var (network, signer) = (new InMemoryNetwork(), new TestSigner(PeerId.NewRandom()));
+        var table = new LedgerTable { HashesStates = true, RulesHash = "1" };
+        await using (var store = await LedgerStore.OpenAsync(o => Sign(o, signer).UseSqlite(Log), table))
+        {
+            for (var runs = 1; runs <= 5; runs++)
+            {
+                await using var run = await LedgerStore.OpenAsync(o => Sign(o, new TestSigner(PeerId.NewRandom())));
+                run.Dispatch(new Added(1));
+                await Eventually.Holds(() => store.History.Count == runs);
+            }
+
+            for (var i = 0; i < Written; i++) store.Dispatch(new Added(1));
+        }
+
+        var before = signer.Checked;
+        await using var again = await LedgerStore.OpenAsync(o => Sign(o, signer).UseSqlite(Log), table);
+        Assert.Equal((Written + 5, 1), (again.History.Count, signer.Checked - before));
+
+        StoreOptions Sign(StoreOptions options, ISigner with) => options.UseSigner(_ => with).UseTransport(network.Connect());
+    }
+
+    /// <summary>Closes the log, and puts back the files that it had while it was open.</summary>
+    private async Task CrashAsync(IAsyncDisposable open)
+    {
+        var copy = _folder.Snapshot(Log, $"copy-{Guid.NewGuid():n}.db");
+        await open.DisposeAsync();
+        await File.WriteAllBytesAsync(Log, await File.ReadAllBytesAsync(copy, Cancel), Cancel);
+        File.Copy(copy + "-wal", Log + "-wal");
     }
 
     [Fact]

@@ -179,9 +179,11 @@ internal sealed class CutDraft<TState>(
         // `wrong` is the number of misplaced updates if the cut ends after the current entry, minus that number if nothing is covered.
         // Covering an update from before the date lowers it by 1, and covering a newer one raises it by 1.
         // If all updates are old enough, the dates of those in a saved state do not matter, so they need not be read from the storage.
-        var (time, entries) = date == long.MaxValue ? history.AfterSavedState : (0, history.Entries);
+        var (time, stretches) = date == long.MaxValue
+            ? (history.AfterSavedState.Time, history.AfterSavedState.Entries.Stretches.AsEnumerable())
+            : (0UL, history.Stretches);
         var (wrong, fewest) = (0L, 0L);
-        foreach (var stretch in entries.Stretches)
+        foreach (var stretch in stretches)
         {
             foreach (ref readonly var entry in stretch.Span)
             {

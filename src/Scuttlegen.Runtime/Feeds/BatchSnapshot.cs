@@ -14,21 +14,31 @@ internal sealed class BatchSnapshot(BatchSegment[] segments, int count) : IEnume
     /// <summary>
     /// The batches that hold an update after <paramref name="sequence"/>. Segments that end at or before it are not read from the storage.
     /// </summary>
-    public IEnumerable<Batch> After(ulong sequence)
+    public IEnumerable<Batch> After(ulong sequence) =>
+        Read(skips: outline => outline.LastSequence <= sequence).Where(batch => batch.Header.LastSequence > sequence);
+
+    /// <summary>The batches whose logical times overlap a range, including its ends. Reads only the segments that may hold such.</summary>
+    public IEnumerable<Batch> Between(ulong firstTime, ulong lastTime)
     {
-        foreach (var segment in segments)
+        foreach (var batch in Read(skips: outline => outline.LastTime < firstTime))
         {
-            if (segment.Stored?.Outline.LastSequence <= sequence) continue;
-            var batches = segment.Read();
-            for (var i = 0; i < batches.Count && segment.First + i < count; i++)
-            {
-                var batch = batches[i];
-                if (batch.Header.LastSequence > sequence) yield return batch;
-            }
+            if (batch.Header.BaseTime > lastTime) yield break;
+            if (batch.Header.LastTime >= firstTime) yield return batch;
+            if (batch.Header.LastTime >= lastTime) yield break;
         }
     }
 
     public IEnumerator<Batch> GetEnumerator() => After(0).GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    private IEnumerable<Batch> Read(Func<SegmentOutline, bool> skips)
+    {
+        foreach (var segment in segments)
+        {
+            if (segment.Stored is { } stored && skips(stored.Outline)) continue;
+            var batches = segment.Read();
+            for (var i = 0; i < batches.Count && segment.First + i < count; i++) yield return batches[i];
+        }
+    }
 }

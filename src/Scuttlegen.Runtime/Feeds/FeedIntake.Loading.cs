@@ -20,6 +20,9 @@ internal sealed partial class FeedIntake
     // author was blocked for a while, they follow a gap, or they lack a signature. The next opening may be able to load them.
     private bool _hasIgnoredBatches;
 
+    // The feeds that TryResume has restored, until their signatures are checked.
+    private ImmutableArray<FeedOutline> _resumed = [];
+
     /// <summary>
     /// Whether the feeds hold every batch in the storage that the next opening could load. Only then may the next opening skip reading the
     /// stored batches (<see cref="TryResume"/>). Otherwise it must read them all, to find those that are in no feed.
@@ -47,6 +50,7 @@ internal sealed partial class FeedIntake
     {
         if (_feeds.Proofs.All.Any() || feeds.Any(feed => feed.Signatures.IsEmpty == _feeds.Signatures.AreRequired)) return false;
         _feeds.Resume(feeds, storage);
+        _resumed = feeds;
         foreach (var (source, kind) in unknownKinds) _quotas.NoteUnknown(source, kind);
         return true;
     }
@@ -109,7 +113,7 @@ internal sealed partial class FeedIntake
 
     /// <summary>
     /// Ends loading. Appends the unsigned batches at the end of a stored feed if a fork proof covers them, and checks the last signature of
-    /// each feed.
+    /// each feed, unless it is another peer's and has not changed since the state was saved.
     /// </summary>
     /// <exception cref="InvalidDataException">
     /// A batch is damaged, a signature is not the author's, or this peer's own feed ends with unsigned batches.
@@ -131,6 +135,7 @@ internal sealed partial class FeedIntake
         _hasIgnoredBatches |= _unprovable.Count > 0;
         _unprovable.Clear();
         if (_feeds.Signatures.AreRequired) CheckLastSignatures();
+        _resumed = [];
     }
 
     private void LoadEndsCoveredByProofs()
@@ -152,10 +157,12 @@ internal sealed partial class FeedIntake
 
     private void CheckLastSignatures()
     {
+        var resumed = _resumed.Where(outline => outline.Source.Peer != Self.Peer).ToDictionary(static outline => outline.Source);
         for (var i = 0; i < _feeds.Count; i++)
         {
             var feed = _feeds[i];
             if (feed.BatchCount == 0 || feed.SignatureOf(feed.BatchCount - 1) is not { IsEmpty: false } signature) continue;
+            if (resumed.GetValueOrDefault(feed.Source)?.EndsWith(feed.Head, signature.Span) == true) continue;
             if (!_feeds.Signatures.Verify(feed.Source, feed.LastSequence, feed.Head, signature.Span))
                 throw new InvalidDataException(
                     $"The stored feed of source {feed.Source} ends at sequence {feed.LastSequence} "

@@ -114,6 +114,12 @@ internal sealed partial class FeedIntake
     public UpgradeNeeded? FindLaterVersion(Predicate<Source> counts) =>
         _tooNew.FindIndex(counts) is >= 0 and var index ? DescribeTooNew(_tooNew[index]) : null;
 
+    /// <summary>Whether no admission, quota, date or missing proof can hold back some batches. Changes nothing.</summary>
+    public bool HoldsNoneBack(Source source, Batch[] batches) => _mustAsk is null
+        && Array.TrueForAll(batches, static batch => batch.Header.Origin is null)
+        && batches[^1].Header.LastTime <= _feeds.LatestAcceptedTime
+        && _quotas.AlwaysAdmits(source, batches);
+
     /// <summary>Judges a run of batches that another peer offers. Changes no feed: pass the result to <see cref="Take"/>.</summary>
     /// <param name="source">The author.</param>
     /// <param name="chainBefore">The first 8 bytes of the chain hash before the run, as the sender has it.</param>

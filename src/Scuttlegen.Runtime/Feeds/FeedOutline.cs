@@ -20,6 +20,9 @@ internal sealed record FeedOutline(
     ImmutableArray<(int Batch, ReadOnlyMemory<byte> Signature)> Signatures,
     ImmutableArray<RoomKeyId> Keys)
 {
+    public bool EndsWith(ChainHash head, ReadOnlySpan<byte> signature) =>
+        head == Head && Signatures is [.., var (_, last)] && last.Span.SequenceEqual(signature);
+
     public void Write(ref CborWriter writer)
     {
         writer.WriteSource(Source);

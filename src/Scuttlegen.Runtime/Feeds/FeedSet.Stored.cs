@@ -5,6 +5,15 @@ namespace Scuttlegen;
 /// <content>Lets a store open without loading the earlier batches of its feeds. These stay in the storage until they are needed.</content>
 internal sealed partial class FeedSet
 {
+    /// <summary>The size of all batches that were loaded or added since the opening. It never falls.</summary>
+    public long AppendedBytes { get; private set; }
+
+    /// <inheritdoc cref="BatchList.Unload"/>
+    public void Unload(StoredBatches storage)
+    {
+        foreach (var feed in _feeds) feed.Unload(storage);
+    }
+
     /// <summary>Describes each feed that holds batches, so that a later opening can leave the batches in the storage.</summary>
     public ImmutableArray<FeedOutline> Describe() =>
         [.. _feeds.Where(static feed => feed.BatchCount > 0).Select(static feed => feed.Describe())];

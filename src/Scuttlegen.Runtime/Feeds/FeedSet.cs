@@ -168,6 +168,7 @@ internal sealed partial class FeedSet
     {
         RemoveFromDigest(feed);
         feed.Append(batch, after);
+        AppendedBytes += batch.Length;
         if (batch.Header.Place is { } place) _claimed.Add(place.Source);
         Evidence.RemoveEntered(feed.Source, after.Prefix);
         AddToDigest(feed);

@@ -31,6 +31,13 @@ internal sealed class SourceQuotas(Quotas quotas, Predicate<string> isKnown, Roo
 
     public bool AcceptsAuthor(PeerId author) => quotas.Authors?.Contains(author) != false;
 
+    /// <summary>Whether no quota can refuse some batches, whenever they are offered.</summary>
+    public bool AlwaysAdmits(Source source, Batch[] batches) => !HasRates
+        && Room is null
+        && quotas.MaxPayloadBytes >= WireLimits.MaxPayloadBytes
+        && AcceptsAuthor(source.Peer)
+        && Array.TrueForAll(batches, batch => Array.TrueForAll(KindsOf(source, batch), isKnown));
+
     /// <summary>Says which quota keeps a source's batches from entering now; <see langword="null"/> if none does.</summary>
     /// <param name="source">The source.</param>
     /// <param name="newBatches">The batches. This peer holds none of them yet.</param>

@@ -21,23 +21,27 @@ internal sealed class StoredSegment(Source source, SegmentOutline outline, Store
     /// <exception cref="InvalidDataException">The storage no longer holds these batches.</exception>
     public PackedBatches Read()
     {
-        var batches = new PackedBatches(outline.Before);
-        var (hash, next) = (outline.Before, outline.FirstSequence);
-        foreach (var stored in storage.Read(source, outline.FirstSequence, outline.LastSequence))
+        // The storage may also hold another branch here, for example from before the author was blocked. So go back from the known end.
+        var stored = ChainedBatch.Chain(storage.Read(source, outline.FirstSequence, outline.LastSequence), outline.Before).ToList();
+        var hash = outline.After;
+        var chain = new List<ChainedBatch>(outline.Count);
+        for (var i = stored.Count - 1; i >= 0; i--)
         {
-            // Take only the batch that continues the ones taken so far. Skip any other, such as the second copy of a batch that was stored
-            // twice.
-            if (stored.ChainBefore != hash.Prefix || BatchHeader.ReadFirstSequence(stored.Header.Span) != next) continue;
-            var batch = Batch.ReadStored(stored.Header.Span, stored.Body.Span, default);
-            batches.Add(batch, hash);
-            (hash, next) = (hash.Next(batch.HeaderBytes, batch.BodyBytes), batch.Header.LastSequence + 1);
+            if (stored[i].After != hash) continue;
+            chain.Add(stored[i]);
+            hash = stored[i].Before;
         }
 
-        return hash == outline.After
-            ? batches
-            : throw new InvalidDataException(
-                $"The stored feed of source {source} no longer holds the batches from sequence {next} to {outline.LastSequence} "
-                + "with which the store was opened.");
+        if (hash != outline.Before)
+        {
+            throw new InvalidDataException(
+                $"The stored feed of source {source} no longer holds the batches from sequence {outline.FirstSequence} "
+                + $"to {outline.LastSequence} with which the store was opened.");
+        }
+
+        var batches = new PackedBatches(outline.Before);
+        for (var i = chain.Count - 1; i >= 0; i--) batches.Add(chain[i].Batch.WithSignature(default), chain[i].Before);
+        return batches;
     }
 }
 

@@ -66,6 +66,9 @@ public abstract class ReplayTable<TState>
     /// <summary>Whether the mistakes that 0.7.0 began to report are refused, such as an own action whose reducer throws.</summary>
     internal bool RefusesMistakes => CheckLevel >= 7;
 
+    /// <summary>Whether old updates may leave the memory while the store runs.</summary>
+    internal bool UnloadsHistory => CheckLevel >= 8 && !HasAuthority;
+
     /// <summary>
     /// The latest version of the application for which the store has reducers and guards. It may be later than
     /// <see cref="ApplicationVersion"/>.

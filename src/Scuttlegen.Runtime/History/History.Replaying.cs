@@ -9,17 +9,7 @@ public sealed partial class History<TState>
     /// The last checkpoint at or before a position. Its state was computed earlier: this method replays nothing. For the position at the
     /// end of the history, the result has the state that the store shows.
     /// </summary>
-    internal Checkpoint<TState> CheckpointBefore(int position)
-    {
-        if (position == Count) return new Checkpoint<TState>(position, State);
-        var folded = _folded?.Count ?? 0;
-
-        // If the history begins with a saved state, the updates folded into it have no checkpoints, so return the initial state for a
-        // position among them. The positions in _laterCheckpoints count from the end of these updates.
-        if (position < folded) return new Checkpoint<TState>(0, InitialState);
-        var checkpoint = Array.FindLast(_laterCheckpoints, checkpoint => checkpoint.Position <= position - folded);
-        return checkpoint with { Position = checkpoint.Position + folded };
-    }
+    internal Checkpoint<TState> CheckpointBefore(int position) => position == Count ? new(position, State) : FindCheckpoint(position);
 
     /// <summary>Applies the updates from <paramref name="position"/> up to, not including, <paramref name="end"/>.</summary>
     /// <param name="state">The state before these updates.</param>
@@ -28,9 +18,7 @@ public sealed partial class History<TState>
     /// <returns>The state after these updates.</returns>
     internal TState Apply(TState state, int position, int end)
     {
-        var folded = _folded?.Count ?? 0;
-        if (position >= folded) FoldRange(_later, position - folded, end - folded, ref state, NewContext());
-        else FoldRange(position, end, ref state, NewContext());
+        FoldRange(position, end, ref state, NewContext());
         return state;
     }
 
@@ -50,8 +38,8 @@ public sealed partial class History<TState>
     /// <summary>The positions of the local actions, which other peers do not have, in ascending order.</summary>
     internal List<int> FindLocalActions()
     {
-        // Skip the updates that are folded into a saved state. Local actions are never stored, so none is among them.
-        var (positions, position) = (new List<int>(), _folded?.Count ?? 0);
+        // Local actions are never stored, so none is among the folded updates.
+        var (positions, position) = (new List<int>(), FoldedCount);
         if (_table.LocalKinds.IsEmpty) return positions;
         foreach (var stretch in _later.Stretches)
         {

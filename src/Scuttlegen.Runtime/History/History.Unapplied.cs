@@ -21,7 +21,7 @@ public sealed partial class History<TState>
     {
         var (state, context, position) = (InitialState, NewContext(), 0);
         var judge = new UpdateJudge<TState>(_table, context);
-        foreach (var stretch in Log.Stretches)
+        foreach (var stretch in Stretches)
         {
             for (var i = 0; i < stretch.Length; i++)
             {

@@ -12,7 +12,8 @@ namespace Scuttlegen;
 /// States are computed when they are enumerated, by folding updates with the store's reducers. If a reducer throws, its update changes
 /// nothing. The history keeps only a few states, its checkpoints, and computes the others from these. So a history of n updates needs
 /// memory for O(log n) states, and for a few hundred more while it is read backwards. Older updates may be in the storage only. They are
-/// read when they are enumerated, also after the store was disposed.
+/// read when they are enumerated, also after the store was disposed. With SQLite and <c>ScuttlegenCheckLevel</c> 0.8, the history keeps
+/// only the ones that it has read last.
 /// </remarks>
 /// <typeparam name="TState">The root state.</typeparam>
 public sealed partial class History<TState> : IReadOnlyCollection<Update>
@@ -25,13 +26,15 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     private readonly StoreId _store;
     private readonly SourceTable _sources;
 
-    // The updates that are folded into the saved state with which the history begins; null if it begins without one.
+    // The first updates, if they are only in the storage.
     private readonly FoldedLog<TState>? _folded;
 
     // The updates after those in _folded.
     private readonly LogView _later;
     private readonly Checkpoint<TState>[] _laterCheckpoints;
-    private readonly Lazy<(LogView Log, Checkpoint<TState>[] Checkpoints)> _whole;
+
+    // The ranges of _folded that were read. If there are fewer slots than ranges, a range displaces an earlier one.
+    private DecodedRange?[]? _decoded;
 
     internal History(
         ReplayTable<TState> table,
@@ -48,15 +51,11 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
         _later = log;
         _laterCheckpoints = checkpoints;
         _folded = folded;
-
-        // Reading older updates from the storage may fail, and succeed later. This mode does not cache the exception, so the next call
-        // tries again.
-        _whole = new(Unfold, LazyThreadSafetyMode.PublicationOnly);
         State = state;
     }
 
     /// <summary>The number of updates in the history.</summary>
-    public int Count => _later.Count + (_folded?.Count ?? 0);
+    public int Count => FoldedCount + _later.Count;
 
     /// <summary>
     /// How many updates at the beginning of the history the authority has accepted or rejected. They stand in the authority's order, not in
@@ -64,7 +63,7 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     /// </summary>
     public int ConfirmedCount => Confirmed?.Count ?? 0;
 
-    /// <summary>The update at an index in stamp order. Takes O(log n) for n updates.</summary>
+    /// <summary>The update at an index in stamp order. Takes O(log n) for n updates, unless it is read from the storage.</summary>
     /// <param name="index">The index, from 0.</param>
     /// <exception cref="ArgumentOutOfRangeException"><paramref name="index"/> is negative, or too large.</exception>
     public Update this[int index]
@@ -101,18 +100,10 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     /// <inheritdoc cref="ReplayLog{TState}.Confirmed"/>
     internal ConfirmedLog<TState>? Confirmed { get; init; }
 
-    // The decoded updates of _folded. This property caches them, so that they stay in memory for as long as this history lives: _folded
-    // itself holds them only by a weak reference.
-    private UpdateLog Folded => field ??= _folded!.Log;
-
-    private LogView Log => _whole.Value.Log;
-
-    private Checkpoint<TState>[] Checkpoints => _whole.Value.Checkpoints;
-
     /// <summary>Enumerates the updates in stamp order.</summary>
     public IEnumerator<Update> GetEnumerator()
     {
-        foreach (var stretch in Log.Stretches)
+        foreach (var stretch in Stretches)
         {
             for (var i = 0; i < stretch.Length; i++) yield return ToUpdate(in stretch.Span[i]);
         }
@@ -124,15 +115,17 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     public IEnumerable<Update> Backwards()
     {
         foreach (var update in Backwards(_later)) yield return update;
-        if (_folded is null) yield break;
-        foreach (var update in Backwards(Folded.View())) yield return update;
+        for (var range = (_folded?.Ranges.Length ?? 0) - 1; range >= 0; range--)
+        {
+            foreach (var update in Backwards(ReadRange(range))) yield return update;
+        }
     }
 
     /// <summary>Enumerates the updates in stamp order, each with the state after it.</summary>
     public IEnumerable<(Update Update, TState State)> WithStates()
     {
         var (state, context, position) = (InitialState, NewContext(), 0);
-        foreach (var stretch in Log.Stretches)
+        foreach (var stretch in Stretches)
         {
             for (var i = 0; i < stretch.Length; i++)
             {
@@ -147,11 +140,11 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     /// </summary>
     public IEnumerable<(Update Update, TState State)> WithStatesBackwards()
     {
-        var end = Count;
-        for (var c = Checkpoints.Length - 1; c >= 0; c--)
+        for (var end = Count; end > 0;)
         {
-            foreach (var item in WithStatesBackwards(Checkpoints[c], end)) yield return item;
-            end = Checkpoints[c].Position;
+            var checkpoint = FindCheckpoint(end - 1);
+            foreach (var item in WithStatesBackwards(checkpoint, end)) yield return item;
+            end = checkpoint.Position;
         }
     }
 
@@ -186,7 +179,7 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
             while (end > first)
             {
                 end--;
-                yield return (ToUpdate(in Log.From(end, end + 1)[0]), states[end - first]);
+                yield return (ToUpdate(in EntryAt(end)), states[end - first]);
             }
         }
     }
@@ -209,24 +202,14 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
                     nameof(stamp));
         }
 
-        // If the stamp is not before the last update in the saved state, compute the result from that state and the later updates. The old
-        // updates then need not be read.
-        if (!isCovered && _folded is { Count: > 0 } folded && stamp >= folded.Last)
-            return StateAfter(_later.CountUpTo(stamp), _later, _laterCheckpoints);
-
         // For a stamp at or before the cut's logical time, throw unless the log holds an update with exactly this stamp. The cut's snapshot
         // has replaced the updates up to that time, and the log holds only those that came too late for the cut.
-        var end = Log.CountUpTo(stamp);
-        if (isCovered && (end == 0 || StampOf(in Log.From(end - 1, end)[0]) != stamp)) throw CutBefore(stamp);
+        var end = CountUpTo(stamp);
+        if (isCovered && (end == 0 || StampOf(in EntryAt(end - 1)) != stamp)) throw CutBefore(stamp);
         return StateAfter(end);
     }
 
-    /// <summary>The decoded updates, in stamp order.</summary>
-    internal LogView Entries => Log;
-
-    /// <summary>
-    /// The logical time of the last update in the saved state, or 0 if the history begins without one; and the updates after it.
-    /// </summary>
+    /// <summary>The logical time of the last folded update, or 0 if there is none; and the updates after it.</summary>
     internal (ulong Time, LogView Entries) AfterSavedState => (_folded is { Count: > 0 } folded ? folded.Last.Time : 0, _later);
 
     /// <summary>
@@ -235,17 +218,18 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     /// </summary>
     internal int CountUpTo(Stamp stamp)
     {
-        if (Confirmed is null)
-            return _folded is { } folded && stamp >= folded.Last ? folded.Count + _later.CountUpTo(stamp) : Log.CountUpTo(stamp);
+        if (Confirmed is null) return CountInStampOrder(stamp);
         var count = Count;
         while (count > 0 && (EntryAt(count - 1).Time != stamp.Time || StampOf(in EntryAt(count - 1)) != stamp)) count--;
         return count;
     }
 
     /// <summary>The state after the first <paramref name="count"/> updates.</summary>
-    internal TState StateAfter(int count) => _folded is { } folded && count >= folded.Count
-        ? StateAfter(count - folded.Count, _later, _laterCheckpoints)
-        : StateAfter(count, Log, Checkpoints);
+    internal TState StateAfter(int count)
+    {
+        var (start, state) = FindCheckpoint(count);
+        return Apply(state, start, count);
+    }
 
     /// <summary>Computes the state just before each stamp, in one pass. The stamps must ascend, and the store have no authority.</summary>
     internal IEnumerable<TState> StatesBefore(IEnumerable<Stamp> stamps)
@@ -261,17 +245,6 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
             folded = count;
             yield return state;
         }
-    }
-
-    /// <summary>Folds some updates that come after those in the saved state.</summary>
-    /// <param name="state">The state after <paramref name="from"/> updates.</param>
-    /// <param name="from">The index of the first update to fold.</param>
-    /// <param name="to">The index after the last one.</param>
-    internal TState Advance(TState state, int from, int to)
-    {
-        var folded = _folded?.Count ?? 0;
-        FoldRange(_later, from - folded, to - folded, ref state, NewContext());
-        return state;
     }
 
     /// <summary>The state that results from folding only some of the updates.</summary>
@@ -296,33 +269,6 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
 
     internal Stamp StampOf(in LogEntry entry) => new(entry.Time, _sources[entry.Source]);
 
-    /// <summary>
-    /// How many updates at its beginning (<c>First</c>) and at its end (<c>Last</c>) this history shares with an earlier snapshot of it.
-    /// The numbers may be too low, because this method compares chunks of the log, not single updates.
-    /// </summary>
-    internal (int First, int Last) SharedWith(History<TState> earlier)
-    {
-        if (!ReferenceEquals(_folded, earlier._folded)) return Log.SharedWith(earlier.Log);
-        var (first, last) = _later.SharedWith(earlier._later);
-        return (first + (_folded?.Count ?? 0), last);
-    }
-
-    /// <summary>The entry at an index. Reads old updates from the storage only if the entry is one of them.</summary>
-    internal ref readonly LogEntry EntryAt(int index)
-    {
-        var folded = _folded?.Count ?? 0;
-        var (log, position) = index >= folded ? (_later, index - folded) : (Log, index);
-        return ref log.From(position, position + 1)[0];
-    }
-
-    /// <summary>The history from its first update on, including the updates that are folded into a saved state.</summary>
-    private (LogView Log, Checkpoint<TState>[] Checkpoints) Unfold()
-    {
-        if (_folded is not { } folded) return (_later, _laterCheckpoints);
-        var checkpoints = _laterCheckpoints.Select(checkpoint => checkpoint with { Position = checkpoint.Position + folded.Count });
-        return (Folded.View().Then(_later), [new Checkpoint<TState>(0, folded.InitialState), .. checkpoints]);
-    }
-
     private IEnumerable<Update> Backwards(LogView log)
     {
         for (var s = log.Stretches.Length - 1; s >= 0; s--)
@@ -339,25 +285,12 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
         ? new(_store, _sources) { CutTime = Cut?.Record.Time ?? 0 }
         : new(_store, _sources) { ConfirmedCount = ConfirmedCount, Places = Confirmed.Places, Predicts = true };
 
-    private TState StateAfter(int count, LogView log, Checkpoint<TState>[] checkpoints)
-    {
-        var c = checkpoints.Length - 1;
-        while (checkpoints[c].Position > count) c--;
-        var (start, state) = checkpoints[c];
-        FoldRange(log, start, count, ref state, NewContext());
-        return state;
-    }
-
-    private void FoldRange(int position, int end, ref TState state, ReplayContext context) =>
-        FoldRange(Log, position, end, ref state, context);
-
-    private void FoldRange(LogView log, int position, int end, ref TState state, ReplayContext context)
+    private void FoldRange(int position, int end, ref TState state, ReplayContext context)
     {
         while (position < end)
         {
-            // A view of only the later updates counts from the end of those in the saved state.
-            var entries = log.From(position, end);
-            ConfirmedLog<TState>.FoldAt(position + (Count - log.Count), _table, entries, ref state, context);
+            var entries = EntriesFrom(position, end);
+            ConfirmedLog<TState>.FoldAt(position, _table, entries, ref state, context);
             position += entries.Length;
         }
     }

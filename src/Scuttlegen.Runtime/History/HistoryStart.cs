@@ -27,9 +27,9 @@ internal sealed class HistoryStart<TState>(SignedCut cut, TState state, IReadOnl
     public TState State => state;
 
     /// <summary>
-    /// Decodes the updates that a saved state contains and the snapshot does not cover, so that the history can fold them into
-    /// <see cref="State"/>. A store that was opened with a saved state does not hold the updates of that state in memory.
+    /// Decodes the updates of a <see cref="FoldedLog{TState}"/> that the snapshot does not cover, up to a stamp, so that the history can
+    /// fold them into <see cref="State"/>.
     /// <see langword="null"/> if the history holds all its updates in memory.
     /// </summary>
-    public Func<UpdateLog>? DecodeUncovered { get; set; }
+    public Func<Stamp, UpdateLog>? DecodeUncovered { get; set; }
 }

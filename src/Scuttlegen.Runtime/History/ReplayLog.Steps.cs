@@ -67,10 +67,11 @@ internal sealed partial class ReplayLog<TState>
     private IEnumerable<int> RestartFrom(HistoryStart<TState> start, LogChange<TState> change)
     {
         // The log lacks the updates that are folded into a saved state. Insert those that the snapshot does not cover.
-        if (_folded is not null) _log.PutBefore(start.DecodeUncovered!());
+        if (_folded is not null) _log.PutBefore(start.DecodeUncovered!(_folded.Last));
         _log.Remove(entry => start.Covers(in entry) || change.Removed?.Invoke(entry) == true);
         Load(change.Incoming);
         (_folded, SavedCount, _firstChanged, Cut) = (null, 0, 0, start.Cut);
+        Removals++;
         _checkpoints.Restart(start.State);
         if (Halt is not null) yield break;
         _state = start.State;
@@ -82,7 +83,8 @@ internal sealed partial class ReplayLog<TState>
     {
         var (removed, incoming, _) = change;
         var isUnfolded = ConcernsFolded(change);
-        if (isUnfolded) Unfold(_folded!);
+        if (isUnfolded) Unfold(change);
+        if (removed is not null || change.ReplaysAll) Removals++;
         var held = _log.Count;
         var firstRemoved = removed is null ? -1 : _log.Remove(removed);
         var positions = new int[incoming.Count];
@@ -92,7 +94,7 @@ internal sealed partial class ReplayLog<TState>
             _log.Merge(CollectionsMarshal.AsSpan(incoming), positions);
         }
 
-        // Replay all slices if updates were removed, or if Unfold has put the updates of the saved state back into the log. Rewind, which
+        // Replay all slices if updates were removed, or if Unfold has put folded updates back into the log. Rewind, which
         // replays only the slices that late updates can change, handles neither case. It cannot remove updates. And to find the slices, it
         // has to know which kinds have ever thrown, because an exception in one slice undoes the update in all others. That is not known
         // for the updates that were put back.
@@ -112,6 +114,9 @@ internal sealed partial class ReplayLog<TState>
             _checkpoints.Truncate(_firstChanged);
             yield break;
         }
+
+        _deepestRewind = Math.Max(_deepestRewind, held - _firstChanged);
+        if (_firstChanged < held) _checkpoints.NoteRewind(_log.Count);
 
         // If the change only adds updates at the end of the log, only these have to be folded.
         var steps = _firstChanged >= held ? Replay(held)

@@ -32,9 +32,9 @@ internal sealed partial class ReplayLog<TState>
     private readonly ReducerThrewHandler _reportAndStopAtFirstOfKind;
     private TState _state;
 
-    // A store may save its state, so that the next opening need not fold all updates again. If the history begins with such a saved state,
-    // these are the updates that are folded into it. _log holds only the later ones.
+    // The first updates, if they are not in memory. _log holds only the later ones.
     private FoldedLog<TState>? _folded;
+    private int _deepestRewind;
 
     /// <param name="table">The store's reducers.</param>
     /// <param name="order">The order of the log.</param>
@@ -92,9 +92,7 @@ internal sealed partial class ReplayLog<TState>
     /// <summary>The number of updates without those in <see cref="Folded"/>.</summary>
     public int LaterCount => _log.Count;
 
-    /// <summary>
-    /// The updates that are folded into the saved state with which this log begins; <see langword="null"/> if it begins without one.
-    /// </summary>
+    /// <summary>The first updates, which are only in the storage; <see langword="null"/> if all are in memory.</summary>
     public FoldedLog<TState>? Folded => _folded;
 
     /// <summary>
@@ -133,6 +131,9 @@ internal sealed partial class ReplayLog<TState>
     /// <summary>The number of updates that were folded because of rewinds, including the late ones.</summary>
     public long UpdatesReplayed { get; private set; }
 
+    /// <summary>Goes up with each change that does more than add updates.</summary>
+    public int Removals { get; private set; }
+
     public LogView View() => _log.View();
 
     public Checkpoint<TState>[] CopyCheckpoints() => _checkpoints.Kept.ToArray();
@@ -168,6 +169,8 @@ internal sealed partial class ReplayLog<TState>
             Rewinds = Rewinds,
             UpdatesRewound = UpdatesRewound,
             UpdatesReplayed = UpdatesReplayed,
+            Removals = Removals,
+            _deepestRewind = _deepestRewind,
         };
     }
 
@@ -204,9 +207,6 @@ internal sealed partial class ReplayLog<TState>
         }
     }
 
-    /// <summary>Whether the log holds an update before <paramref name="stamp"/>. Those in <see cref="Folded"/> do not count.</summary>
-    public bool BeginsBefore(Stamp stamp) => _log.Count > 0 && _order.Compare(in _log.First, stamp) < 0;
-
     /// <summary>
     /// Merges updates without folding them, while a store is opened. Call <see cref="FinishLoading"/> after the last ones, before any other
     /// change.
@@ -228,16 +228,6 @@ internal sealed partial class ReplayLog<TState>
     public void BeginWith(SignedCut cut, TState state)
     {
         (Cut, _state) = (cut, state);
-        _checkpoints.Restart(state);
-    }
-
-    /// <summary>
-    /// Begins the history with a saved state. The state must be the result of folding exactly the updates in <paramref name="folded"/>.
-    /// Call this method before <see cref="FinishLoading"/>.
-    /// </summary>
-    public void Resume(FoldedLog<TState> folded, TState state)
-    {
-        (_folded, _state, SavedCount) = (folded, state, folded.SavedCount);
         _checkpoints.Restart(state);
     }
 
@@ -289,27 +279,6 @@ internal sealed partial class ReplayLog<TState>
         || change.Incoming.Count + (change.Confirmed?.Entries.Count ?? 0) > ShortMerge
         || (change.Removed is not null && _log.Count > ShortMerge)
         || ConcernsFolded(change);
-
-    /// <summary>
-    /// Whether a change may remove an update that is folded into the saved state, or inserts one before the last of these. Updates that are
-    /// not stored yet are never folded into that state, so removing them does not count.
-    /// </summary>
-    private bool ConcernsFolded(LogChange<TState> change) =>
-        _folded is not null
-        && (change.ReplaysAll
-            || (change.Removed is not null && !change.RemovesOnlyUnstored)
-            || change.Incoming.Any(entry => _order.Compare(in entry, _folded.Last) < 0));
-
-    /// <summary>
-    /// Stops using the saved state: puts the updates that are folded into it back into the log, which then begins with the first update of
-    /// the history.
-    /// </summary>
-    private void Unfold(FoldedLog<TState> folded)
-    {
-        _log.PutBefore(folded.Log);
-        _checkpoints.Restart(folded.InitialState);
-        (_folded, SavedCount) = (null, 0);
-    }
 
     private List<LogEntry> InOrder(List<LogEntry> updates)
     {

@@ -42,15 +42,27 @@ internal sealed record SavedState<TState>(
     /// <summary>In a store with an authority: what the state keeps of its confirmations. Otherwise empty.</summary>
     public byte[] Order { get; init; } = [];
 
-    /// <summary>Whether other code has computed the stored state, as before an upgrade. Then that state was not read.</summary>
-    public bool IsOutdated { get; private init; }
+    /// <summary>
+    /// The ranges into which the updates are divided, without the last one. Until <see cref="HasState"/> is set, the state is computed
+    /// from the last of these on.
+    /// </summary>
+    public ImmutableArray<FoldedRange<TState>> EarlierRanges { get; init; } = [];
+
+    /// <summary>Whether the storage lacks this state, as after an upgrade. Then it has to be computed from the updates.</summary>
+    public bool IsOutdated { get; init; }
 
     /// <summary>Whether <see cref="State"/> is set. An outdated state has to be computed again first.</summary>
     public bool HasState { get; init; } = true;
 
+    /// <inheritdoc cref="FoldedLog{TState}.SavedCount"/>
+    public int StoredCount => IsOutdated ? 0 : Count;
+
     /// <summary>The stamp of the last update in some feeds, in stamp order.</summary>
     public static Stamp LastOf(ImmutableArray<FeedOutline> feeds) =>
         feeds.Max(static feed => new Stamp(feed.Segments[^1].LastTime, feed.Source));
+
+    /// <summary>All ranges. The last one ends with <see cref="State"/>.</summary>
+    public ImmutableArray<FoldedRange<TState>> GetRanges() => EarlierRanges.Add(new(Count, Last, new EarlierState<TState>(State)));
 
     /// <summary>Encodes the record, with a checksum.</summary>
     /// <param name="table">Encodes the state.</param>
@@ -92,6 +104,8 @@ internal sealed record SavedState<TState>(
         table.WriteState(State, ref writer);
         loss = writer.Loss ?? StateReadBack.FindLoss(table, State, writer.Written[start..], notes, out _);
         if (loss is not null) return [];
+        if (!OperatingSystem.IsBrowser() && !EarlierRanges.IsEmpty)
+            SavedRanges.Write(EarlierRanges, table, stateBytes: writer.Length - start, ref writer);
         writer.WriteRaw(SHA256.HashData(writer.Written));
         return buffer.MoveToArray(writer.Length);
     }
@@ -141,6 +155,7 @@ internal sealed record SavedState<TState>(
         {
             UnknownKinds = unknown.MoveToImmutable(),
             Order = order,
+            EarlierRanges = !OperatingSystem.IsBrowser() && reader.Position < content.Length ? SavedRanges.Read(table, ref reader) : [],
         };
         return true;
     }

@@ -5,6 +5,8 @@ namespace Scuttlegen;
 /// <summary>The total order of log entries: by logical time, then by source. It is the same on all peers.</summary>
 internal sealed class StampOrder(SourceTable sources) : IComparer<LogEntry>
 {
+    public Stamp StampOf(in LogEntry entry) => new(entry.Time, sources[entry.Source]);
+
     public int Compare(LogEntry x, LogEntry y) => Compare(in x, in y);
 
     public int Compare(in LogEntry x, in LogEntry y)

@@ -90,6 +90,7 @@ internal sealed partial class Timeline<TState>
         NoteUnmerged(now);
         if (_log.Folded is not null) start.DecodeUncovered = ReadUncovered(start);
         _foldedFeeds = [];
+        _cutsBegun++;
         _start = start;
         _staged.RemoveAll(entry => start.Covers(in entry));
         _decoder.Forget(start);
@@ -136,6 +137,11 @@ internal sealed partial class Timeline<TState>
     {
         // While a store is opened, skip the batches whose updates are folded into the saved state.
         if (IsFolded(feed.Source, batch.Header)) return;
+        if (_defersDecoding)
+        {
+            _hasDeferredReissue |= batch.Header.Origin is not null;
+            return;
+        }
 
         // With an authority, the order decodes the updates. Reissues then only lists the re-issues, and judges none.
         var first = _staged.Count;

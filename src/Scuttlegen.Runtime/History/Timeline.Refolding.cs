@@ -5,8 +5,8 @@ using Scuttlegen.Wire;
 namespace Scuttlegen;
 
 /// <content>
-/// Computes a saved state again after an upgrade. The updates are folded as they are read, and not kept. So the memory does not grow with
-/// the log, and the history then begins as it does with any saved state.
+/// Computes a saved state that is outdated or missing. The updates are folded as they are read, and not kept. So the memory does not grow
+/// with the log, and the history then begins as it does with any saved state.
 /// </content>
 internal sealed partial class Timeline<TState>
 {
@@ -16,12 +16,15 @@ internal sealed partial class Timeline<TState>
     /// <returns>After each step, the share of these updates that is folded, from 0 to 1.</returns>
     private IEnumerable<double> Refold(SavedState<TState> outdated)
     {
-        var (state, count, step) = (_log.State, 0, new List<LogEntry>());
-        using var updates = (Order?.ReadDecided(outdated, ReadSaved) ?? MergeSaved(outdated)).GetEnumerator();
+        List<FoldedRange<TState>> ranges = [.. outdated.EarlierRanges];
+        var start = ranges is [.., var newest] ? newest : null;
+        var (state, first) = start is null ? (_log.State, 0) : (start.State!.Value, start.End);
+        var (count, recent, step) = (first, CountRecent(outdated.Count), new List<LogEntry>());
+        using var updates = (Order?.ReadDecided(outdated, ReadSaved) ?? MergeSaved(outdated, start?.Last)).GetEnumerator();
         for (var hasMore = true; hasMore && Halt is null; step.Clear())
         {
             RejectedPlaces? places = null;
-            while (step.Count < UpdatesPerRefoldStep && (hasMore = updates.MoveNext()))
+            while (step.Count < Math.Min(UpdatesPerRefoldStep, recent) && (hasMore = updates.MoveNext()))
             {
                 step.Add(updates.Current.Entry);
                 places = updates.Current.Places;
@@ -29,21 +32,29 @@ internal sealed partial class Timeline<TState>
 
             _log.FoldAside(count, CollectionsMarshal.AsSpan(step), places, ref state);
             count += step.Count;
-            if (step.Count > 0) yield return Math.Min(1, (double)count / outdated.Count);
+            if (Order is null && count < outdated.Count && count - (ranges is [.., var last] ? last.End : 0) >= recent) EndRange();
+            if (step.Count > 0) yield return Math.Min(1, (double)(count - first) / (outdated.Count - first));
         }
 
         // An authority's order ends early at an update that this build cannot read. All updates are loaded then.
-        if (Order is null || count == outdated.Count) _saved = outdated with { State = state, Count = count, HasState = true };
+        if (Order is null || count == outdated.Count)
+            _saved = outdated with { State = state, Count = count, HasState = true, EarlierRanges = [.. ranges] };
+
+        void EndRange()
+        {
+            ranges.Add(new FoldedRange<TState>(count, StampOf(step[^1]), new EarlierState<TState>(state)));
+            ranges = FoldedRanges.Thin(ranges, outdated.Count, recent);
+        }
     }
 
-    private IEnumerable<SavedUpdate> MergeSaved(SavedState<TState> outdated)
+    private IEnumerable<SavedUpdate> MergeSaved(SavedState<TState> outdated, Stamp? after)
     {
         // Each feed is in stamp order. The queue holds the next update of each.
         var next = new PriorityQueue<IEnumerator<LogEntry>, LogEntry>(new StampOrder(_sources));
-        foreach (var outline in outdated.Feeds) Advance(DecodeSaved(outline).GetEnumerator());
+        foreach (var outline in outdated.Feeds) Advance(DecodeSaved(outline, after?.Time ?? 0).GetEnumerator());
         while (next.TryDequeue(out var feed, out var entry))
         {
-            yield return new SavedUpdate(entry, Places: null);
+            if (after is null || StampOf(entry) > after) yield return new SavedUpdate(entry, Places: null);
             Advance(feed);
         }
 
@@ -53,11 +64,11 @@ internal sealed partial class Timeline<TState>
         }
     }
 
-    private IEnumerable<LogEntry> DecodeSaved(FeedOutline outline)
+    private IEnumerable<LogEntry> DecodeSaved(FeedOutline outline, ulong firstTime)
     {
         _feeds.TryGet(outline.Source, out var feed);
         var entries = new List<LogEntry>();
-        foreach (var batch in ReadSaved(feed, outline.LastSequence))
+        foreach (var batch in ReadSaved(feed, outline.LastSequence, firstTime))
         {
             entries.Clear();
             _decoder.DecodeStored(batch, feed.Source, feed.Index, entries);
@@ -66,9 +77,11 @@ internal sealed partial class Timeline<TState>
     }
 
     /// <summary>The batches of a feed that the saved state contains, because that state cannot be used as it is.</summary>
-    private IEnumerable<Batch> ReadSaved(Feed feed, ulong lastSequence)
+    private IEnumerable<Batch> ReadSaved(Feed feed, ulong lastSequence) => ReadSaved(feed, lastSequence, firstTime: 0);
+
+    private IEnumerable<Batch> ReadSaved(Feed feed, ulong lastSequence, ulong firstTime)
     {
-        foreach (var batch in feed.Snapshot(feed.FirstBatchAfter(lastSequence)))
+        foreach (var batch in feed.Snapshot(feed.FirstBatchAfter(lastSequence)).Between(firstTime, ulong.MaxValue))
         {
             SavedBatchRead?.Invoke(feed.Source, batch);
             yield return batch;

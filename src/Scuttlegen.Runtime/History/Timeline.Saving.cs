@@ -14,8 +14,14 @@ internal sealed partial class Timeline<TState>
     private SavedState<TState>? _saved;
     private Dictionary<Source, ulong> _savedEnds = [];
 
-    // If the history has begun with a saved state: for each feed, the batches that are folded into that state.
+    // Also only while the store is opened: whether all batches are skipped for now, and whether one of them held re-issues.
+    private bool _defersDecoding, _hasDeferredReissue;
+
+    // For each feed, the batches from which the folded updates are decoded. They may hold later updates too.
     private (Source Source, int Index, BatchSnapshot Batches)[] _foldedFeeds = [];
+
+    // Counts the cuts since the opening. The storage may prune batches before the history begins with the cut.
+    private volatile int _cutsBegun;
 
     /// <summary>Gets each batch of a saved state that has to be decoded at the opening after all.</summary>
     public Action<Source, Batch>? SavedBatchRead { get; set; }
@@ -39,21 +45,11 @@ internal sealed partial class Timeline<TState>
     /// Returns the present state and a description of the feeds, for saving. Call this method only while the state is the result of folding
     /// all updates of all feeds, and no others.
     /// </summary>
+    /// <param name="withEarlierStates">Whether to add some earlier states, from which late updates are replayed.</param>
     /// <returns>The state to save; <see langword="null"/> if the store could not use it when it is next opened.</returns>
-    public SavedState<TState>? Save()
+    public SavedState<TState>? Save(bool withEarlierStates = false)
     {
-        // Do not save if verifiers read the earlier updates of a feed: opening the store has to decode all updates for them anyway. Do not
-        // save either if the effect of the updates may still change: more updates take effect when a missing key is added, and forks and
-        // re-issues remove or move updates.
-        if (_decoder.HasFeedReadingVerifiers
-            || _decoder.Locked.Count > 0
-            || Reissues.Any
-            || _feeds.Proofs.All.Any()
-            || Halt is not null)
-        {
-            return null;
-        }
-
+        if (!MayFold) return null;
         var feeds = _feeds.Describe();
         if (feeds.IsEmpty) return null;
 
@@ -70,9 +66,20 @@ internal sealed partial class Timeline<TState>
 
         var last = SavedState<TState>.LastOf(feeds);
         _log.NoteSaved();
-        return new SavedState<TState>(
+        var saved = new SavedState<TState>(
             State, last, feeds, [.. _decoder.Reported.Select(batch => (_sources[batch.Source], batch.Sequence))], CutHash, count);
+        if (OperatingSystem.IsBrowser() || !withEarlierStates) return saved;
+        return saved with { EarlierRanges = [.. history.DivideUpTo(new(Count, State), CountRecent(count))[..^1]] };
     }
+
+    /// <summary>
+    /// Whether updates can be decoded again from their batches alone. Some verifiers read the earlier updates of a feed. More updates take
+    /// effect when a missing key is added. Forks and re-issues remove or move updates.
+    /// </summary>
+    private bool MayFold =>
+        !_decoder.HasFeedReadingVerifiers && _decoder.Locked.Count == 0 && !Reissues.Any && _feeds.Proofs.Count == 0 && Halt is null;
+
+    private Stamp StampOf(in LogEntry entry) => new(entry.Time, _sources[entry.Source]);
 
     /// <summary>Identifies the <see cref="Cut"/>; 0 if the log was not cut.</summary>
     private ulong CutHash => _log.Cut?.Hash.Prefix ?? 0;
@@ -102,29 +109,31 @@ internal sealed partial class Timeline<TState>
         // The saved state cannot be used. Its batches were not decoded when they were loaded, so decode them now.
         foreach (var (source, last) in _savedEnds)
         {
-            if (!_feeds.TryGet(source, out var feed)) continue;
-            var after = feed.HashBefore(0);
-            foreach (var batch in ReadSaved(feed, last))
-            {
-                after = after.Next(batch.HeaderBytes, batch.BodyBytes);
-                StageBatch(feed, batch, after.Prefix);
-                LoadStaged();
-            }
+            if (_feeds.TryGet(source, out var feed)) StageStored(feed, ReadSaved(feed, last), feed.HashBefore(0));
         }
 
         return null;
     }
 
+    /// <summary>Decodes consecutive batches that loading has skipped. <paramref name="hash"/> is the chain hash before them.</summary>
+    private void StageStored(Feed feed, IEnumerable<Batch> batches, ChainHash hash)
+    {
+        foreach (var batch in batches)
+        {
+            hash = hash.Next(batch.HeaderBytes, batch.BodyBytes);
+            StageBatch(feed, batch, hash.Prefix);
+            LoadStaged();
+        }
+    }
+
     /// <summary>
-    /// Whether the saved state can be used. The feeds must begin with exactly the updates that are folded into it, and all other updates
-    /// must come later in stamp order. There must be no forks and re-issues, because they can move earlier updates. Also, this peer must
-    /// still have the keys of all updates in the state, the log must begin with the same cut, and the history must not be halted.
+    /// Whether the saved state can be used. The feeds must begin with exactly the updates that are folded into it. There must be no forks
+    /// and re-issues, because they can move earlier updates. Also, this peer must still have the keys of all updates in the state, the log
+    /// must begin with the same cut, and the history must not be halted.
     /// </summary>
     private bool Fits(SavedState<TState> saved) =>
         saved.CutHash == CutHash && Halt is null && _shortened.Count == 0 && !Reissues.Any && !_feeds.Proofs.All.Any()
-        && saved.Feeds.All(Holds)
-        && !_log.BeginsBefore(saved.Last)
-        && !_staged.Exists(entry => new Stamp(entry.Time, _sources[entry.Source]).CompareTo(saved.Last) < 0);
+        && saved.Feeds.All(Holds);
 
     /// <summary>
     /// Whether this peer's feed begins with the same batches as <paramref name="saved"/>, and all of them can be decrypted.
@@ -150,30 +159,44 @@ internal sealed partial class Timeline<TState>
             _feeds.TryGet(end.Source, out var feed);
             return (feed.Source, feed.Index, feed.Snapshot(feed.FirstBatchAfter(end.LastSequence)));
         })];
-        var feeds = _foldedFeeds.Select(static feed => (feed.Source, feed.Index, feed.Batches.AsEnumerable()));
-        return CreateFolded(_log.State, saved, (decoder, _, log) => Decode(feeds, decoder, log));
+        return new FoldedLog<TState>(_log.State, saved.GetRanges(), CreateRangeDecoder()) { SavedCount = saved.StoredCount };
     }
 
-    /// <summary>Creates the log of the updates that a saved state contains.</summary>
+    /// <summary>Creates the log of the updates that the saved state of a store with an authority contains. It has one range.</summary>
     /// <param name="initialState">The state before them.</param>
     /// <param name="saved">The saved state.</param>
     /// <param name="decode">Puts the updates into an empty log, on any thread.</param>
     public FoldedLog<TState> CreateFolded(
         TState initialState, SavedState<TState> saved, Action<UpdateDecoder<TState>, RoomEncryption, UpdateLog> decode)
     {
-        var cut = CutHash;
-        return new FoldedLog<TState>(initialState, saved.Count, saved.Last, isSaved: !saved.IsOutdated, () =>
+        var cuts = _cutsBegun;
+        return new(initialState, saved.GetRanges(), (_, _) => DecodeUnlessCut(cuts, decode)) { SavedCount = saved.StoredCount };
+    }
+
+    private Func<FoldedRange<TState>?, FoldedRange<TState>, UpdateLog> CreateRangeDecoder()
+    {
+        var (cuts, feeds) = (_cutsBegun, _foldedFeeds);
+        return (before, range) => DecodeUnlessCut(cuts, (decoder, _, log) =>
         {
-            try
-            {
-                return Decode(decode);
-            }
-            catch (InvalidDataException) when (cut != CutHash)
-            {
-                throw new HistoryCutException(
-                    "The log was cut since this history was taken, and its earlier updates were deleted from the storage.");
-            }
+            var batches = feeds.Select(feed => (feed.Source, feed.Index, feed.Batches.Between(before?.Last.Time ?? 0, range.Last.Time)));
+            Decode(batches, before?.Last, range.Last, decoder, log);
+            var expected = range.End - (before?.End ?? 0);
+            if (log.Count != expected)
+                throw new InvalidDataException($"The storage holds {log.Count} updates in the range up to {range.Last}, not {expected}.");
         });
+    }
+
+    private UpdateLog DecodeUnlessCut(int cutsBegun, Action<UpdateDecoder<TState>, RoomEncryption, UpdateLog> decode)
+    {
+        try
+        {
+            return Decode(decode);
+        }
+        catch (InvalidDataException) when (cutsBegun != _cutsBegun)
+        {
+            throw new HistoryCutException(
+                "The log was cut since this history was taken, and its earlier updates were deleted from the storage.");
+        }
     }
 
     /// <summary>
@@ -181,12 +204,12 @@ internal sealed partial class Timeline<TState>
     /// cut is stored, because the storage may then delete the covered batches. After that, uncovered batches may be unreadable too: batches
     /// are read and checked in whole segments, and one segment may hold both covered and uncovered batches.
     /// </summary>
-    /// <returns>A function that decodes the updates of the batches. It may be called on any thread.</returns>
-    private Func<UpdateLog> ReadUncovered(HistoryStart covered)
+    /// <returns>A function that decodes the updates of the batches up to a stamp. It may be called on any thread.</returns>
+    private Func<Stamp, UpdateLog> ReadUncovered(HistoryStart covered)
     {
         var uncovered = new List<(Source, int, IEnumerable<Batch>)>();
         foreach (var (source, index, batches) in _foldedFeeds) uncovered.Add((source, index, [.. batches.After(covered.EndOf(index))]));
-        return () => Decode((decoder, _, log) => Decode(uncovered, decoder, log));
+        return last => Decode((decoder, _, log) => Decode(uncovered, after: null, last, decoder, log));
     }
 
     /// <summary>Decodes batches on any thread. Raises no events, because opening the store has raised them already.</summary>
@@ -197,9 +220,13 @@ internal sealed partial class Timeline<TState>
         return log;
     }
 
-    /// <summary>Merges the updates of feeds into a log, in stamp order.</summary>
-    private static void Decode(
-        IEnumerable<(Source Source, int Index, IEnumerable<Batch> Batches)> feeds, UpdateDecoder<TState> decoder, UpdateLog log)
+    /// <summary>Merges into a log the updates of feeds whose stamps are in a range. A batch may also hold others.</summary>
+    private void Decode(
+        IEnumerable<(Source Source, int Index, IEnumerable<Batch> Batches)> feeds,
+        Stamp? after,
+        Stamp last,
+        UpdateDecoder<TState> decoder,
+        UpdateLog log)
     {
         var entries = new List<LogEntry>();
         foreach (var (source, index, batches) in feeds)
@@ -213,8 +240,11 @@ internal sealed partial class Timeline<TState>
             Merge();
         }
 
+        bool IsOutside(LogEntry entry) => StampOf(entry) <= after || StampOf(entry) > last;
+
         void Merge()
         {
+            entries.RemoveAll(IsOutside);
             if (entries.Count > 0) log.Merge(CollectionsMarshal.AsSpan(entries), positions: new int[entries.Count]);
             entries.Clear();
         }

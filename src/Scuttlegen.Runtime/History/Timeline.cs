@@ -134,6 +134,8 @@ internal sealed partial class Timeline<TState>
             IsHalted = _log.Halt is not null,
             Cut = _log.Cut,
             Confirmed = confirmed,
+            Removals = _log.Removals,
+            IsUnloading = IsUnloading,
         };
     }
 
@@ -177,12 +179,13 @@ internal sealed partial class Timeline<TState>
     /// <returns>After each step, the share of updates that is folded, from 0 to 1.</returns>
     public IEnumerable<double> FinishLoading()
     {
+        if (!OperatingSystem.IsBrowser() && _defersDecoding) EndDeferring();
         foreach (var share in _saved is { IsOutdated: true } outdated && Fits(outdated) ? Refold(outdated) : []) yield return share;
-        var (saved, folded) = (_saved, TakeFolded());
+        var folded = TakeFolded();
         foreach (var _ in Order?.Load() ?? []) yield return 0;
         var change = TakeChange();
         if (Order is null) _log.ChangeLoaded(change.Removed, change.Incoming);
-        if (folded is not null) _log.Resume(folded, saved!.State);
+        if (folded is not null) _log.Resume(folded);
         foreach (var share in Order is null ? _log.FinishLoading() : _log.LoadConfirmed(change)) yield return share;
         change.Shown?.Invoke();
         NoteChange();

@@ -53,6 +53,16 @@ internal sealed class UpdateLog(StampOrder order, Dependencies dependencies)
         Count += earlier.Count;
     }
 
+    /// <summary>Removes the first <paramref name="count"/> entries.</summary>
+    public void RemoveFirst(int count)
+    {
+        Count -= count;
+        var whole = 0;
+        while (whole < _chunks.Count && _chunks[whole].Count <= count) count -= _chunks[whole++].Count;
+        _chunks = _chunks[whole..];
+        if (count > 0) _chunks[0] = ToChunk(_chunks[0].Span[count..].ToArray());
+    }
+
     /// <summary>Merges entries. They must be in stamp order, and the log must not hold any of them.</summary>
     /// <param name="incoming">The entries; at least one.</param>
     /// <param name="positions">Receives the new index of each entry in the log. It must be as long as <paramref name="incoming"/>.</param>

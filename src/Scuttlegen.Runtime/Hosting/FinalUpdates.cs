@@ -88,5 +88,5 @@ internal sealed class FinalUpdates<TState>(List<Confirmation> confirmations, His
     }
 
     private TState StateAfter(int count) =>
-        _last is var (before, known) ? history.Advance(known, before, count) : history.StateAfter(count);
+        _last is var (before, known) ? history.Apply(known, before, count) : history.StateAfter(count);
 }

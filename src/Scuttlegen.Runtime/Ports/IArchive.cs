@@ -21,12 +21,16 @@ public interface IArchiveTransport
 /// <summary>
 /// The archive of one store: entries in the order in which they were added. Each entry has a position: a number above 0 that is higher for
 /// later entries. An entry holds consecutive batches of one feed, as a frame of the protocol. A store checks the frames of an archive as it
-/// checks those of other peers. So an archive can hold updates back, but cannot forge any. A store makes one call at a time.
+/// checks those of other peers. So an archive can hold updates back, but cannot forge any. A store makes one call at a time,
+/// unless <see cref="MaxConcurrentSearches"/> allows more.
 /// </summary>
 /// <remarks>Every method throws an <see cref="ArchiveException"/> if the archive cannot carry out the call.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public interface IArchive : IAsyncDisposable
 {
+    /// <summary>How many calls of <see cref="FindAsync"/> may run at once. The default is 1.</summary>
+    int MaxConcurrentSearches => 1;
+
     /// <summary>Returns the last entry of each feed in the archive. The first call creates the archive if there is none.</summary>
     /// <param name="after">
     /// Leaves out the feeds whose last entry is at this position or before it; 0 for all feeds. The archive may return more feeds than

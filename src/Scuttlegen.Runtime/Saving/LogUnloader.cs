@@ -72,7 +72,7 @@ internal sealed class LogUnloader<TState>(Replica<TState> replica, IBatchLookup 
         var bytes = 0L;
         for (var i = 0; i < feeds.Count; i++) bytes += feeds[i].LoadedBytes;
         if (bytes < maxBytes) return false;
-        for (var i = 0; i < feeds.Count; i++) feeds[i].Unload(_storage);
+        feeds.Unload(_storage);
         return true;
     }
 

@@ -24,4 +24,7 @@ internal static partial class SavingLog
 
     [LoggerMessage(1192, LogLevel.Warning, "A device has asked for earlier updates, which cannot be read: {Reason}")]
     public static partial void PageNotRead(this ILogger logger, string reason);
+
+    [LoggerMessage(1193, LogLevel.Warning, "The log cannot be indexed, so the store keeps its updates in memory: {Reason}")]
+    public static partial void IndexNotCreated(this ILogger logger, string reason);
 }

@@ -8,7 +8,8 @@ internal sealed record TakenState<TState>(SavedState<TState> State, long? End)
     /// <summary>Takes the present state, if it can be saved. Call this only while no batch is being appended.</summary>
     public static TakenState<TState>? Of(Replica<TState> replica, IBatchLookup? lookup)
     {
-        if (!replica.MaySave || replica.Parts.Timeline.Save() is not { } state) return null;
+        if (!replica.MaySave) return null;
+        if (replica.Parts.Timeline.Save(withEarlierStates: lookup is Storage.IIndexedStorage) is not { } state) return null;
         var intake = replica.Parts.Intake;
         return new(state with { UnknownKinds = intake.UnknownKinds }, intake.HoldsAllStored ? lookup?.End : null);
     }

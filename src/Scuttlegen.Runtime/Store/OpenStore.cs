@@ -85,8 +85,8 @@ public sealed class OpenStore<TState>
             var replica = CreateReplica(table, store, self, options, signer, cipher);
             var leases = hosting is null ? null : await hosting.PrepareAsync(replica, storage, cancellationToken).ConfigureAwait(false);
             var features = new StoreFeatures<TState>(replica, storage, logger);
-            var saver = await features.BeforeLoadingAsync(hosting, cancellationToken).ConfigureAwait(false);
-            await LoadAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
+            await features.BeforeLoadingAsync(hosting, cancellationToken).ConfigureAwait(false);
+            await LoadAsync(replica, storage, features, options, logger, cancellationToken).ConfigureAwait(false);
             var restores = new RestoreDetector(storage, signer, logger);
             var reason = await restores.FindReasonForNewSourceAsync(self, replica.LastOwnSequence, cancellationToken).ConfigureAwait(false);
 
@@ -238,7 +238,7 @@ public sealed class OpenStore<TState>
     private static async ValueTask LoadAsync(
         Replica<TState> replica,
         IFeedStorage storage,
-        StateSaver<TState>? saver,
+        StoreFeatures<TState> features,
         StoreOptions options,
         CarefulLogger logger,
         CancellationToken cancellationToken)
@@ -260,9 +260,9 @@ public sealed class OpenStore<TState>
             }
 
             await LoadCutAsync(replica, storage as ICutStorage, options, logger, cancellationToken).ConfigureAwait(false);
-            if (saver is not null) await saver.ResumeAsync(cancellationToken).ConfigureAwait(false);
+            if (features.Saver is { } saver) await saver.ResumeAsync(cancellationToken).ConfigureAwait(false);
             await LoadForksAsync(replica, storage, cancellationToken).ConfigureAwait(false);
-            await LoadBatchesAsync(replica, storage, saver, options, logger, cancellationToken).ConfigureAwait(false);
+            await LoadBatchesAsync(replica, storage, features, options, logger, cancellationToken).ConfigureAwait(false);
         }
         finally
         {
@@ -335,7 +335,7 @@ public sealed class OpenStore<TState>
     private static async ValueTask LoadBatchesAsync(
         Replica<TState> replica,
         IFeedStorage storage,
-        StateSaver<TState>? saver,
+        StoreFeatures<TState> features,
         StoreOptions options,
         ILogger logger,
         CancellationToken cancellationToken)
@@ -346,17 +346,21 @@ public sealed class OpenStore<TState>
             ? cuts.ReadAfterCutAsync(cancellationToken)
             : storage.ReadAsync(cancellationToken);
 
-        var pauses = new BrowserPauses(options.TimeProvider);
-        var batches = saver?.ReadNewBatches(cancellationToken)
-            ?? (saver is null ? null : await saver.ReadPackedAsync(ReadAll, pauses.PauseIfDueAsync).ConfigureAwait(false))
-            ?? ReadAll();
-        await foreach (var batch in batches.ConfigureAwait(false))
+        var (pauses, saver) = (new BrowserPauses(options.TimeProvider), features.Saver);
+        var unsaved = saver?.ReadNewBatches(cancellationToken)
+            ?? (saver is null ? null : await saver.ReadPackedAsync(ReadAll, pauses.PauseIfDueAsync).ConfigureAwait(false));
+        var progress = new LoadingProgress(
+            options.OpeningProgress,
+            batches: unsaved is null && options.OpeningProgress is not null && storage is IBatchLookup lookup ? lookup.End : 0,
+            hasState: replica.Parts.Timeline.Saved is { HasState: true });
+        await foreach (var batch in (unsaved ?? ReadAll()).ConfigureAwait(false))
         {
             replica.Load(batch);
+            if (!OperatingSystem.IsBrowser()) features.Unloader?.BatchLoaded();
+            progress.BatchRead();
             await pauses.PauseIfDueAsync().ConfigureAwait(false);
         }
 
-        var reported = 0.0;
         using var shares = replica.FinishLoading().GetEnumerator();
         if (IHostedOpening<TState>.Of(options) is { } hosting)
         {
@@ -369,9 +373,8 @@ public sealed class OpenStore<TState>
         double? Step()
         {
             cancellationToken.ThrowIfCancellationRequested();
-            if (!shares.MoveNext()) return null;
-            var share = shares.Current;
-            if (share - reported >= 0.01 || share >= 1) options.OpeningProgress?.Report(reported = share);
+            double? share = shares.MoveNext() ? shares.Current : null;
+            progress.Folded(share);
             return share;
         }
     }

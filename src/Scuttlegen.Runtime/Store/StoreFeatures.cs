@@ -16,24 +16,30 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
     private Func<StoreDriver<TState>, ITransport?, IStoreService>? _startBridge;
     private OnlyCopyWatch<TState>? _onlyCopy;
 
+    /// <summary>Lets the log be loaded from a saved state; <see langword="null"/> if this store saves none.</summary>
+    public StateSaver<TState>? Saver { get; private set; }
+
+    /// <summary>Limits the memory, also while the log is loaded; <see langword="null"/> if this store keeps its updates.</summary>
+    public HistoryUnloader<TState>? Unloader { get; private set; }
+
     private ModuleList Modules => replica.Context.Modules;
 
     private bool IsEmpty => replica is { UpdateCount: 0, Cut: null };
 
-    /// <returns>The saver, with which the log is loaded; <see langword="null"/> if this store saves no states.</returns>
-    public async ValueTask<StateSaver<TState>?> BeforeLoadingAsync(IHostedOpening<TState>? hosting, CancellationToken cancellationToken)
+    public async ValueTask BeforeLoadingAsync(IHostedOpening<TState>? hosting, CancellationToken cancellationToken)
     {
         if (replica.Context.Options.Backups is not null && storage is not IBackupSource)
             throw new ArgumentException("Backups is set, but this storage cannot be backed up. Use UseSqlite with a file for each store.");
         if (replica.Table.BuildError is { } error) logger.BuiltDespiteError(error);
         if (hosting is not null && storage is IBatchLookup lookup) Modules.Add(hosting.CreateModules(replica, lookup, logger));
-        var saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryCreate(replica, storage, logger);
-        Modules.Add(saver);
+        Saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryCreate(replica, storage, logger);
+        if (!OperatingSystem.IsBrowser() && replica.Table.UnloadsHistory && hosting is null && storage is IIndexedStorage indexed)
+            Unloader = await HistoryUnloader<TState>.TryCreateAsync(replica, indexed, logger, cancellationToken).ConfigureAwait(false);
+        Modules.Add(Unloader, Saver);
 
         // Without a transport, Dispatch has tried each update before it was stored.
         if (replica is { Authority: { } authority, HasNoTransport: false } && storage is IKeyValueStorage values)
             Modules.Add(await Probation.LoadAsync(authority, values, logger, cancellationToken).ConfigureAwait(false));
-        return saver;
     }
 
     /// <param name="restored">Why the storage is a copy or a restored backup; <see langword="null"/> if nothing says so.</param>

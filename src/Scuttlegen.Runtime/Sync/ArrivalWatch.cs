@@ -26,7 +26,7 @@ internal sealed class ArrivalWatch<TState> : Module
     private readonly Dictionary<int, ulong> _known = [];
 
     // The history that was looked at last; null until the first sync is complete.
-    private (LogView Entries, long Changes, int Count)? _seen;
+    private (History<TState> History, long Changes, int Count)? _seen;
     private bool _isLooking;
 
     private ArrivalWatch(Replica<TState> replica, StoreSync sync, Action<StoreEvent> raise)
@@ -60,7 +60,7 @@ internal sealed class ArrivalWatch<TState> : Module
         if ((seen.Changes, seen.Count) == (_replica.HistoryChanges, _replica.UpdateCount)) return;
         var history = TakeHistory();
         _isLooking = true;
-        _replica.Context.Jobs.Add(new Job<List<Update>>(job => FindAsync(history, seen.Entries, job), Report, Fail));
+        _replica.Context.Jobs.Add(new Job<List<Update>>(job => FindAsync(history, seen.History, job), Report, Fail));
     }
 
     private void SkipReceived()
@@ -78,11 +78,11 @@ internal sealed class ArrivalWatch<TState> : Module
     private History<TState> TakeHistory()
     {
         var history = _replica.GetHistory();
-        _seen = (history.AfterSavedState.Entries, _replica.HistoryChanges, _replica.UpdateCount);
+        _seen = (history, _replica.HistoryChanges, _replica.UpdateCount);
         return history;
     }
 
-    private async ValueTask<List<Update>> FindAsync(History<TState> history, LogView earlier, IJobContext job)
+    private async ValueTask<List<Update>> FindAsync(History<TState> history, History<TState> earlier, IJobContext job)
     {
         var (arrived, found) = (TakeNew(history, earlier), new List<Update>());
 
@@ -107,12 +107,10 @@ internal sealed class ArrivalWatch<TState> : Module
     }
 
     /// <summary>Returns the indices of the new updates of other keys, in ascending order. From now on they are known.</summary>
-    private Queue<int> TakeNew(History<TState> history, LogView earlier)
+    private Queue<int> TakeNew(History<TState> history, History<TState> earlier)
     {
-        // A saved state holds no new updates, so its updates need not be read from the storage.
-        var entries = history.AfterSavedState.Entries;
         var arrived = new Queue<int>();
-        for (var index = history.Count - entries.Count + entries.SharedWith(earlier).First; index < history.Count; index++)
+        for (var index = CountOld(history, earlier); index < history.Count; index++)
         {
             ref readonly var entry = ref history.EntryAt(index);
             if (entry.Sequence <= _known.GetValueOrDefault(entry.Source)) continue;
@@ -121,6 +119,16 @@ internal sealed class ArrivalWatch<TState> : Module
         }
 
         return arrived;
+    }
+
+    private static int CountOld(History<TState> history, History<TState> earlier)
+    {
+        // New updates may have been unloaded since the earlier history was taken.
+        if (history.Confirmed is null) return history.SharedWith(earlier).First;
+
+        // With an authority, a saved state holds no new updates.
+        var entries = history.AfterSavedState.Entries;
+        return history.Count - entries.Count + entries.SharedWith(earlier.AfterSavedState.Entries).First;
     }
 
     private void Report(List<Update> found)

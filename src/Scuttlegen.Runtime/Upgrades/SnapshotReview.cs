@@ -51,7 +51,7 @@ internal sealed class SnapshotReview<TState>(History<TState> history, CutChain? 
             ? (record.Updates - (history.Cut?.Record.Updates ?? 0), history.Count)
             : (decided.Value - formerlyDecided, history.ConfirmedCount);
         var (read, position) = (0UL, 0);
-        foreach (var stretch in history.Entries.Stretches)
+        foreach (var stretch in history.Stretches)
         {
             foreach (ref readonly var entry in stretch.Span)
             {

@@ -8,7 +8,7 @@ namespace Scuttlegen.AspNetCore.Tests.Maintenance;
 public sealed class ScheduledBackupTests : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
-    private readonly LedgerTable _table = new() { Name = $"ledger-{Guid.NewGuid():N}" };
+    private readonly LedgerTable _table = new() { Name = $"ledger-{Guid.NewGuid():N}", HashesStates = true, RulesHash = "1" };
     private readonly PeerId _peer = PeerId.NewRandom();
     private readonly RunningClock _clock = new();
     private readonly LogRecorder _log = new();
@@ -79,6 +79,28 @@ public sealed class ScheduledBackupTests : IDisposable
         File.Delete(Backups);
         await CheckUntilAsync(() => store.Health.Problems.IsEmpty);
         Assert.Single(Files);
+    }
+
+    [Fact]
+    public async Task A_backup_of_a_damaged_log_is_a_problem_and_displaces_no_good_one()
+    {
+        await using (var store = await OpenAsync())
+        {
+            await store.DispatchAsync(new Added(0x0123_4567_89ab_cdef));
+            await CheckUntilAsync(() => Made == 1);
+            for (var i = 0; i < 1000; i++) store.Dispatch(new Added(1));
+        }
+
+        // The next opening begins with the saved state, and does not read the first update.
+        var (log, good) = (Path.Combine(_folder.FullName, "log.db"), Files);
+        var bytes = await File.ReadAllBytesAsync(log, TestContext.Current.CancellationToken);
+        for (int at; (at = bytes.AsSpan().IndexOf((byte[])[0x01, 0x23, 0x45, 0x67, 0x89])) >= 0;) bytes[at] ^= 1;
+        await File.WriteAllBytesAsync(log, bytes, TestContext.Current.CancellationToken);
+
+        await using var open = await OpenAsync();
+        _clock.DaysAhead = 1;
+        await CheckUntilAsync(() => open.Health.Problems is [{ Name: "backup" }]);
+        Assert.Equal(good, Files);
     }
 
     [Fact]

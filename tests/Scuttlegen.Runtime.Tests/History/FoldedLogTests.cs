@@ -28,10 +28,8 @@ public sealed class FoldedLogTests
             var log = New(table);
             var (before, folded) = (New(table), Decode(table, parts["folded"]));
             before.Merge([.. parts["folded"]]);
-            log.Resume(
-                new FoldedLog<ImmutableArray<int>>(
-                    table.InitialState, folded.Count, new Stamp(folded.Last.Time, _sources[0]), isSaved: true, () => folded),
-                before.State);
+            var range = new FoldedRange<ImmutableArray<int>>(folded.Count, new Stamp(folded.Last.Time, _sources[0]), new(before.State));
+            log.Resume(new FoldedLog<ImmutableArray<int>>(table.InitialState, [range], (_, _) => folded));
             _ = log.FinishLoading().Count();
             log.Merge([.. parts["later"]]);
             foreach (var late in parts["late"]) log.Merge([late]);
@@ -50,12 +48,10 @@ public sealed class FoldedLogTests
         var calls = 0;
         var log = new FoldedLog<ImmutableArray<int>>(
             [],
-            1,
-            default,
-            isSaved: true,
-            () => ++calls == 1 ? throw new InsufficientExecutionStackException() : Decode(new MosaicTable([]), []));
-        Assert.Throws<InsufficientExecutionStackException>(() => log.Log);
-        Assert.Same(log.Log, log.Log);
+            [new(End: 1, Last: default, State: null)],
+            (_, _) => ++calls == 1 ? throw new InsufficientExecutionStackException() : Decode(new MosaicTable([]), []));
+        Assert.Throws<InsufficientExecutionStackException>(() => log.Decode(0));
+        Assert.Same(log.Decode(0), log.Decode(0));
         Assert.Equal(2, calls);
     }
 

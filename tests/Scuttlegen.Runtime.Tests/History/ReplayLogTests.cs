@@ -154,6 +154,20 @@ public class ReplayLogTests
         fixture.Check();
     }
 
+    [Fact]
+    public void Edits_that_cross_replay_few_earlier_updates()
+    {
+        var fixture = new Fixture(2);
+        for (var round = 1UL; round <= 500; round++)
+        {
+            fixture.Append(fixture.Entry((2 * round) + 1, 0, 1));
+            fixture.Merge(fixture.Entry(2 * round, 1, 4));
+        }
+
+        fixture.Check();
+        Assert.InRange(fixture.Log.UpdatesReplayed, 500, 3 * (fixture.Log.Rewinds + fixture.Log.UpdatesRewound));
+    }
+
     /// <summary>A replay may begin before the late update, but only by a fraction of the distance to the head.</summary>
     [Fact]
     public void A_replay_begins_close_to_the_late_update()

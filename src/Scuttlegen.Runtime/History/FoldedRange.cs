@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+
+namespace Scuttlegen;
+
+/// <summary>Consecutive updates of a <see cref="FoldedLog{TState}"/> that are decoded together.</summary>
+/// <param name="End">How many updates this range and all earlier ones hold.</param>
+/// <param name="Last">The stamp of its last update.</param>
+/// <param name="State">The state after that update. Only a few ranges keep it.</param>
+internal sealed record FoldedRange<TState>(int End, Stamp Last, EarlierState<TState>? State);
+
+/// <summary>Chooses among ranges, which are given oldest first.</summary>
+internal static class FoldedRanges
+{
+    // Two states may be this many times as far apart as the later one is from the head.
+    private const int GapPerDistance = 4;
+
+    /// <summary>The most updates in a range, if the states near the head are <paramref name="recent"/> updates apart.</summary>
+    public static int LongestFor(int recent) => 4 * recent;
+
+    /// <summary>The first ranges, up to the last one that has a state and ends before a stamp.</summary>
+    public static ImmutableArray<FoldedRange<TState>> Before<TState>(ImmutableArray<FoldedRange<TState>> ranges, Stamp stamp)
+    {
+        var count = ranges.Length;
+        while (count > 0 && ranges[count - 1].Last >= stamp) count--;
+        return EndAtState(ranges, count);
+    }
+
+    /// <summary>The first <paramref name="count"/> ranges, without those after the last one that has a state.</summary>
+    public static ImmutableArray<FoldedRange<TState>> EndAtState<TState>(ImmutableArray<FoldedRange<TState>> ranges, int count)
+    {
+        while (count > 0 && ranges[count - 1].State is null) count--;
+        return ranges[..count];
+    }
+
+    /// <summary>
+    /// Drops states that are too close to others, and joins short ranges. The last range stays. An update that is d places late then
+    /// replays at most 5d + <paramref name="recent"/> updates.
+    /// </summary>
+    /// <param name="ranges">The ranges.</param>
+    /// <param name="head">How many updates the history has.</param>
+    /// <param name="recent">How far apart the states near the head may be.</param>
+    public static List<FoldedRange<TState>> Thin<TState>(List<FoldedRange<TState>> ranges, int head, int recent)
+    {
+        List<FoldedRange<TState>> kept = [ranges[^1]];
+        var laterState = ranges[^1].End;
+        for (var i = ranges.Count - 2; i >= 0; i--)
+        {
+            var allowedGap = Math.Max(recent, (long)GapPerDistance * (head - laterState));
+            var needsState = ranges[i].State is not null && laterState - StateBefore(i) > allowedGap;
+            var joinedLength = kept[^1].End - (i == 0 ? 0 : ranges[i - 1].End);
+            if (needsState)
+            {
+                kept.Add(ranges[i]);
+                laterState = ranges[i].End;
+            }
+            else if (joinedLength > LongestFor(recent))
+            {
+                kept.Add(ranges[i].State is null ? ranges[i] : ranges[i] with { State = null });
+            }
+        }
+
+        kept.Reverse();
+        return kept;
+
+        int StateBefore(int range)
+        {
+            while (range > 0 && ranges[range - 1].State is null) range--;
+            return range == 0 ? 0 : ranges[range - 1].End;
+        }
+    }
+}

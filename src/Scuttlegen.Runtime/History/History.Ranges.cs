@@ -1,0 +1,124 @@
+using Scuttlegen.Runtime;
+
+namespace Scuttlegen;
+
+/// <content>Finds updates, in memory or in the ranges that are only in the storage.</content>
+public sealed partial class History<TState>
+{
+    private const int RangesKeptWhenUnloading = 4;
+
+    /// <inheritdoc cref="ReplayLog{TState}.Removals"/>
+    internal int Removals { get; init; }
+
+    /// <summary>Whether the store frees old updates. This history then keeps only a few of the ranges that it has read.</summary>
+    internal bool IsUnloading { get; init; }
+
+    /// <summary>All entries, in consecutive stretches. Reads each range when the enumeration reaches it.</summary>
+    internal IEnumerable<ReadOnlyMemory<LogEntry>> Stretches
+    {
+        get
+        {
+            for (var range = 0; range < _folded?.Ranges.Length; range++)
+            {
+                foreach (var stretch in ReadRange(range).Stretches) yield return stretch;
+            }
+
+            foreach (var stretch in _later.Stretches) yield return stretch;
+        }
+    }
+
+    private int FoldedCount => _folded?.Count ?? 0;
+
+    /// <summary>The entry at an index.</summary>
+    internal ref readonly LogEntry EntryAt(int index) => ref EntriesFrom(index, index + 1)[0];
+
+    /// <summary>
+    /// How many updates at its beginning (<c>First</c>) and at its end (<c>Last</c>) this history shares with an earlier snapshot of it.
+    /// The numbers may be too low, because this method usually compares chunks of the log, not single updates.
+    /// </summary>
+    internal (int First, int Last) SharedWith(History<TState> earlier)
+    {
+        if (!ReferenceEquals(_folded, earlier._folded))
+            return (Confirmed is null && Removals == earlier.Removals ? CountUnmoved(earlier) : 0, 0);
+        var (first, last) = _later.SharedWith(earlier._later);
+        return (FoldedCount + first, last);
+    }
+
+    /// <summary>Divides the updates before a checkpoint into ranges. Local actions do not count, because they are not stored.</summary>
+    /// <param name="end">The checkpoint.</param>
+    /// <param name="recent">How far apart the states near the head may be.</param>
+    internal List<FoldedRange<TState>> DivideUpTo(Checkpoint<TState> end, int recent)
+    {
+        List<FoldedRange<TState>> ranges = [.. _folded?.Ranges ?? []];
+        var (locals, longest, position) = (FindLocalActions(), FoldedRanges.LongestFor(recent), FoldedCount);
+        var checkpoints = _laterCheckpoints.Select(checkpoint => checkpoint with { Position = FoldedCount + checkpoint.Position });
+        foreach (var (next, state) in checkpoints.Where(checkpoint => checkpoint.Position < end.Position).Append(end))
+        {
+            while (next - position > longest) EndRangeAt(position += longest, state: null);
+            EndRangeAt(position = next, new EarlierState<TState>(state));
+        }
+
+        return FoldedRanges.Thin(ranges, Count - locals.Count, recent);
+
+        void EndRangeAt(int position, EarlierState<TState>? state)
+        {
+            var found = locals.BinarySearch(position);
+            var count = position - (found < 0 ? ~found : found);
+            if (count == (ranges is [.., var last] ? last.End : 0)) return;
+            while (EntryAt(position - 1).Sequence == 0) position--;
+            ranges.Add(new FoldedRange<TState>(count, StampOf(in EntryAt(position - 1)), state));
+        }
+    }
+
+    /// <summary>
+    /// Counts the updates before the first one that a late update has moved. If none was removed since <paramref name="earlier"/>, an
+    /// update has kept its index only if all before it have. The search begins at the end, so it rarely reads the storage.
+    /// </summary>
+    private int CountUnmoved(History<TState> earlier)
+    {
+        var (low, high) = (0, Math.Min(Count, earlier.Count));
+        for (var step = 1; low < high; step = Math.Min(step, high) * 2)
+        {
+            var index = low == 0 ? Math.Max(0, high - step) : (low + high) >> 1;
+            if (StampOf(in EntryAt(index)) == earlier.StampOf(in earlier.EntryAt(index))) low = index + 1;
+            else high = index;
+        }
+
+        return low;
+    }
+
+    private int CountInStampOrder(Stamp stamp)
+    {
+        if (_folded is null || stamp >= _folded.Last) return FoldedCount + _later.CountUpTo(stamp);
+        var range = _folded.RangeAfter(stamp);
+        return _folded.StartOf(range) + ReadRange(range).CountUpTo(stamp);
+    }
+
+    private Checkpoint<TState> FindCheckpoint(int position)
+    {
+        if (position < FoldedCount) return _folded!.CheckpointBefore(position);
+        var index = _laterCheckpoints.Length - 1;
+        while (FoldedCount + _laterCheckpoints[index].Position > position) index--;
+        return _laterCheckpoints[index] with { Position = FoldedCount + _laterCheckpoints[index].Position };
+    }
+
+    /// <inheritdoc cref="LogView.From"/>
+    private ReadOnlySpan<LogEntry> EntriesFrom(int position, int end)
+    {
+        if (position >= FoldedCount) return _later.From(position - FoldedCount, end - FoldedCount);
+        var range = _folded!.RangeAt(position);
+        var start = _folded.StartOf(range);
+        return ReadRange(range).From(position - start, end - start);
+    }
+
+    private LogView ReadRange(int range)
+    {
+        var slots = _decoded ??= new DecodedRange?[IsUnloading ? RangesKeptWhenUnloading : _folded!.Ranges.Length];
+        if (slots[range % slots.Length] is { } kept && kept.Index == range) return kept.View;
+        var log = _folded!.Decode(range);
+        return (slots[range % slots.Length] = new DecodedRange(range, log, log.View())).View;
+    }
+
+    // The folded log refers to Log only weakly. This reference lets other histories share it.
+    private sealed record DecodedRange(int Index, UpdateLog Log, LogView View);
+}

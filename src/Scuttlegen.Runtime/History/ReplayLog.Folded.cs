@@ -1,0 +1,66 @@
+using Scuttlegen.Runtime;
+
+namespace Scuttlegen;
+
+/// <content>Moves the end of the <see cref="FoldedLog{TState}"/>: forwards to free memory, and backwards for a late update.</content>
+internal sealed partial class ReplayLog<TState>
+{
+    /// <summary>Begins the history with a saved state. Call this method before <see cref="FinishLoading"/>.</summary>
+    public void Resume(FoldedLog<TState> folded)
+    {
+        (_folded, SavedCount) = (folded, folded.SavedCount);
+        _checkpoints.Restart(folded.CheckpointBefore(folded.Count).State);
+
+        // An update that was stored after the state was saved may be late.
+        if (_log.Count > 0 && _order.Compare(in _log.First, folded.Last) < 0)
+        {
+            List<LogEntry> loaded = [.. _log.View().Copy(0)];
+            _log.RemoveFirst(loaded.Count);
+            UnfoldAfter(folded.Before(_order.StampOf(loaded[0])));
+            Load(loaded);
+        }
+
+        _state = _checkpoints.Kept[0].State;
+    }
+
+    /// <summary>Frees the first updates. <paramref name="folded"/> takes their place, and must end at a checkpoint.</summary>
+    public void Unload(FoldedLog<TState> folded)
+    {
+        var count = folded.Count - (_folded?.Count ?? 0);
+        _log.RemoveFirst(count);
+        _checkpoints.BeginAt(count);
+        _folded = folded;
+    }
+
+    /// <summary>Returns the most updates that one change has rewound since the last call.</summary>
+    public int TakeDeepestRewind()
+    {
+        var deepest = _deepestRewind;
+        _deepestRewind = 0;
+        return deepest;
+    }
+
+    /// <summary>Whether a change may remove or alter any update. Updates that are not stored yet are never folded.</summary>
+    private static bool ConcernsAll(LogChange<TState> change) =>
+        change.ReplaysAll || (change.Removed is not null && !change.RemovesOnlyUnstored);
+
+    /// <summary>Whether a change needs some of the folded updates.</summary>
+    private bool ConcernsFolded(LogChange<TState> change) =>
+        _folded is not null && (ConcernsAll(change) || change.Incoming.Exists(entry => _order.Compare(in entry, _folded.Last) < 0));
+
+    /// <summary>Puts the folded updates that a change needs back into the log.</summary>
+    private void Unfold(LogChange<TState> change) =>
+        UnfoldAfter(ConcernsAll(change) ? null : _folded!.Before(_order.StampOf(InOrder(change.Incoming)[0])));
+
+    /// <summary>Puts all folded updates back into the log, except those of <paramref name="kept"/>.</summary>
+    private void UnfoldAfter(FoldedLog<TState>? kept)
+    {
+        // Decode first, so that nothing has changed if memory runs out.
+        var state = _folded!.CheckpointBefore(kept?.Count ?? 0).State;
+        var ranges = new List<UpdateLog>();
+        for (var range = _folded.Ranges.Length - 1; range >= (kept?.Ranges.Length ?? 0); range--) ranges.Add(_folded.Decode(range));
+        foreach (var range in ranges) _log.PutBefore(range);
+        _checkpoints.Restart(state);
+        (_folded, SavedCount) = (kept, 0);
+    }
+}

@@ -1,0 +1,16 @@
+using System.ComponentModel;
+
+namespace Scuttlegen.Storage;
+
+/// <summary>
+/// A storage whose batches can be looked up at any time, also before a state was saved and after the storage was disposed. A store without
+/// an authority then also saves some earlier states. From <c>ScuttlegenCheckLevel</c> 0.8 on, it keeps only recent updates in memory.
+/// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
+public interface IIndexedStorage : IBatchLookup
+{
+    /// <summary>Makes <see cref="IBatchLookup.Read"/> quick. The store calls this before it reads the batches.</summary>
+    /// <param name="cancellationToken">Cancels the call. The store is then not opened.</param>
+    /// <exception cref="IOException">The index cannot be created. The store logs that, and keeps its updates in memory.</exception>
+    ValueTask EnsureIndexAsync(CancellationToken cancellationToken = default);
+}

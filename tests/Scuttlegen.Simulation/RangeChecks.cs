@@ -1,0 +1,50 @@
+namespace Scuttlegen.Simulation;
+
+/// <summary>Checks that a history gives the same answers in whatever order its unloaded ranges are read.</summary>
+internal sealed class RangeChecks(World world)
+{
+    private readonly Dictionary<SimulatedPeer, Look> _lastLooks = [];
+
+    /// <param name="peer">The peer.</param>
+    /// <param name="history">Its present history.</param>
+    /// <param name="updates">The result of enumerating that history. It was compared with the dispatches.</param>
+    public void Check(SimulatedPeer peer, History<Board> history, Update[] updates)
+    {
+        var stamps = Array.ConvertAll(updates, static update => update.Stamp);
+        CheckShared(peer, history, stamps);
+        Require(history.Backwards().Select(static update => update.Stamp).Reverse().SequenceEqual(stamps), "reads others backwards");
+        if (updates.Length == 0) return;
+
+        var states = history.WithStates().Select(static item => item.State).ToList();
+        for (var i = 0; i < 4; i++)
+        {
+            var index = world.Random.Next(updates.Length);
+            Require(history[index].Stamp == stamps[index], $"has another update at index {index}");
+            Require(history.CountUpTo(stamps[index]) == index + 1, $"finds update {index} at another index");
+            Require(AreEqual(history.StateAt(stamps[index]), states[index]), $"has another state after update {index}");
+        }
+
+        var first = world.Random.Next(updates.Length);
+        Require(AreEqual(history.WithStatesBackwards().ElementAt(first).State, states[^(first + 1)]), "has other states backwards");
+
+        void Require(bool holds, string otherwise) => Invariants.Require(holds, peer, () => otherwise);
+    }
+
+    private static bool AreEqual(Board one, Board other) => one.ToBytes().AsSpan().SequenceEqual(other.ToBytes());
+
+    /// <summary>Subscribers learn of new updates only if these are not among the shared ones.</summary>
+    private void CheckShared(SimulatedPeer peer, History<Board> history, Stamp[] stamps)
+    {
+        var last = _lastLooks.GetValueOrDefault(peer);
+        if (last?.Replica == peer.Replica && last.History.Cut?.Hash == peer.Replica.Cut?.Hash)
+        {
+            var shared = history.SharedWith(last.History).First;
+            var equal = stamps.AsSpan().CommonPrefixLength(last.Stamps);
+            Invariants.Require(shared <= equal, peer, () => $"says that {shared} updates have not moved, but only {equal} have not");
+        }
+
+        _lastLooks[peer] = new Look(peer.Replica, history, stamps);
+    }
+
+    private sealed record Look(Replica<Board> Replica, History<Board> History, Stamp[] Stamps);
+}

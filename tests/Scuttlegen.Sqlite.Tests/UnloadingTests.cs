@@ -1,0 +1,202 @@
+using System.Collections.Concurrent;
+using Scuttlegen.Sync;
+using Scuttlegen.Tests;
+
+namespace Scuttlegen.Sqlite.Tests;
+
+/// <summary>A long history costs only disk. The results must be those of a store that keeps all updates in memory.</summary>
+public sealed class UnloadingTests : IDisposable
+{
+    private const int Threshold = 65_536, Recent = 4096, Long = 150_000;
+
+    private readonly TemporaryFolder _folder = new();
+    private readonly InMemoryNetwork _network = new();
+    private int _decoded;
+
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    private string Log => _folder.Path("log.db");
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData(7)]
+    [InlineData(8)]
+    public async Task Only_at_its_level_a_running_store_frees_old_updates(int level)
+    {
+        History<Ledger> history;
+        await using (var store = await OpenAsync(level))
+        {
+            await WriteAsync(store, Long);
+            var (updates, bytes) = CountLoaded(store);
+            Assert.Equal(level == 8, updates < Threshold + (2 * Recent));
+            Assert.Equal(level == 8, bytes < store.Statistics.LogBytes / 2);
+            history = store.History;
+        }
+
+        _decoded = 0;
+        Assert.Equal(new Added(70_001), history[70_001].Action);
+        Assert.InRange(_decoded, 0, 6 * Recent);
+        Assert.Equal(ValueAfter(70_002), history.StateAt(history[70_001].Stamp).Value);
+        Assert.Equal(Enumerable.Range(0, Long).Select(ActionAt), history.Select(static update => update.Action));
+    }
+
+    [Fact]
+    public async Task Large_updates_are_freed_by_their_size()
+    {
+        await using var store = await OpenAsync(level: 8);
+        for (var i = 0; i < 400; i++)
+        {
+            store.Dispatch(new Noted(new string('x', 30_000)));
+            await store.FlushAsync(Cancel);
+        }
+
+        Assert.InRange(CountLoaded(store).Updates, 1, 250);
+        Assert.Equal(400, store.History.Count(static update => update.Action is Noted));
+    }
+
+    [Theory]
+    [InlineData("missing")]
+    [InlineData("old")]
+    public async Task An_opening_without_a_recent_state_keeps_no_updates(string state)
+    {
+        await using (var first = await OpenAsync(level: 7)) await WriteAsync(first, 2000);
+        File.Copy(Log + "-state", Log + "-old");
+        await using (var second = await OpenAsync(level: 7)) await WriteAsync(second, Long);
+        File.Delete(Log + "-state");
+        if (state == "old") File.Move(Log + "-old", Log + "-state");
+
+        var progress = new Shares();
+        _decoded = 0;
+        await using var store = await OpenAsync(level: 8, o => o with { OpeningProgress = progress });
+
+        Assert.Equal((0, ValueAfter(Long)), (CountLoaded(store).Updates, store.State.Value));
+        Assert.InRange(_decoded, Long - 2000, state == "old" ? Long - 1 : Long);
+        Assert.Equal(progress.Order(), progress);
+        Assert.Contains(progress, static share => share is > 0 and < 0.5);
+        Assert.Equal(1, progress[^1]);
+        Assert.Equal(ValueAfter(100_001), store.History.StateAt(store.History[100_000].Stamp).Value);
+    }
+
+    [Theory]
+    [InlineData(0, 1000)]
+    [InlineData(0, 10_000)]
+    [InlineData(8, 10_000)]
+    public async Task A_late_update_after_a_restart_replays_little(int level, int lateness)
+    {
+        var link = _network.Connect();
+        await using var ben = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(link));
+        await using (var before = await OpenAsync(level, Connect))
+        {
+            await WriteAsync(before, Long - lateness);
+            await Eventually.Holds(() => ben.Statistics.Updates == Long - lateness);
+            link.Disconnect();
+            ben.Dispatch(new Multiplied(7));
+            await WriteAsync(before, Long);
+        }
+
+        File.Copy(Log + "-state", Log + "-before");
+        await using (var ann = await OpenAsync(level, Connect))
+        {
+            link.Reconnect();
+            await Eventually.Holds(() => ann.Statistics.Updates + ben.Statistics.Updates == 2 * (Long + 1));
+            Assert.Equal(ben.State.Value, ann.State.Value);
+            Assert.InRange(ann.Statistics.UpdatesReplayed, lateness, (5 * lateness) + Recent);
+        }
+
+        // As after a crash: the late update is stored, but not in the saved state.
+        File.Move(Log + "-before", Log + "-state", overwrite: true);
+        _decoded = 0;
+        await using var again = await OpenAsync(level);
+        Assert.Equal(ben.State.Value, again.State.Value);
+        Assert.InRange(_decoded, lateness, Long / 2);
+    }
+
+    [Fact]
+    public async Task A_subscriber_gets_the_updates_that_are_unloaded_before_it_is_served()
+    {
+        using var goOn = new ManualResetEventSlim();
+        var (arrived, foldsOfFirst) = (new ConcurrentQueue<object?>(), 0);
+        var table = new LedgerTable
+        {
+            Level = 8,
+
+            // The second fold is that of the search for new updates.
+            Folding = action =>
+            {
+                if (action is Noted { Text: "first" } && ++foldsOfFirst == 2) goOn.Wait(Cancel);
+            },
+        };
+        await using var ann = await LedgerStore.OpenAsync(o => Connect(o).UseSqlite(Log), table);
+        await using var ben = await LedgerStore.OpenAsync(Connect);
+        using var subscription = ann.SubscribeToUpdates(update => arrived.Enqueue(update.Action));
+        await ann.Sync.WhenUpToDateAsync(Cancel);
+        try
+        {
+            ben.Dispatch(new Noted("first"));
+            await Eventually.Holds(() => foldsOfFirst == 2);
+            ben.Dispatch(new Noted("second"));
+            await Eventually.Holds(() => ann.Statistics.Updates == 2);
+            await WriteAsync(ann, Threshold + Recent);
+            await Eventually.Holds(() => CountLoaded(ann).Updates < Threshold);
+        }
+        finally
+        {
+            goOn.Set();
+        }
+
+        await Eventually.Holds(() => arrived.Count == 2);
+        Assert.Equal([new Noted("first"), new Noted("second")], arrived);
+    }
+
+    [Fact]
+    public async Task An_earlier_state_that_cannot_be_read_is_left_out()
+    {
+        var (written, failsFrom) = (0, 2);
+        var table = new LedgerTable
+        {
+            HashesStates = true,
+            RulesHash = "1",
+            WritingState = () => written++,
+            ReadingState = () => _ = written >= failsFrom ? throw new InvalidOperationException("as asked") : 0,
+        };
+        await using (var store = await LedgerStore.OpenAsync(o => o.UseSqlite(Log), table)) await WriteAsync(store, 3 * Recent);
+
+        await using var again = await OpenAsync(level: 0);
+        Assert.InRange(written, failsFrom, int.MaxValue);
+        Assert.Equal(0, CountLoaded(again).Updates);
+        Assert.Equal(0, again.History.CheckpointBefore((3 * Recent) - 1).Position);
+    }
+
+    private static object ActionAt(int index) => index % 1000 == 0 ? new Multiplied(3) : new Added(index);
+
+    private static long ValueAfter(int count) =>
+        Enumerable.Range(0, count).Aggregate(1L, static (value, index) => unchecked(index % 1000 == 0 ? value * 3 : value + index));
+
+    /// <summary>Dispatches until the store has <paramref name="count"/> updates.</summary>
+    private static async Task WriteAsync(LedgerStore store, int count)
+    {
+        for (var index = store.History.Count; index < count; index++)
+        {
+            if (ActionAt(index) is Added added) store.Dispatch(added);
+            else store.Dispatch(new Multiplied(3));
+            if (index % 1000 == 0) await store.FlushAsync(Cancel);
+        }
+
+        await store.FlushAsync(Cancel);
+    }
+
+    private static (int Updates, long Bytes) CountLoaded(LedgerStore store) => store.Driver.Access.Read(static replica =>
+        (replica.Parts.Timeline.LoadedCount, replica.Parts.Own.Feed.LoadedBytes));
+
+    private StoreOptions Connect(StoreOptions options) => options.AllowUnsigned().UseTransport(_network.Connect());
+
+    private ValueTask<LedgerStore> OpenAsync(int level, Func<StoreOptions, StoreOptions>? configure = null) => LedgerStore.OpenAsync(
+        o => (configure?.Invoke(o) ?? o).UseSqlite(Log),
+        new LedgerTable { Level = level, HashesStates = true, RulesHash = "1", Reading = _ => Interlocked.Increment(ref _decoded) });
+
+    private sealed class Shares : List<double>, IProgress<double>
+    {
+        public void Report(double value) => Add(value);
+    }
+}
