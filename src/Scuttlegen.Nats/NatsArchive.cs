@@ -46,6 +46,8 @@ internal sealed partial class NatsArchive : IArchive
         _place = $"the JetStream stream {_subjects.Stream}{domain} of NATS at {addresses}";
     }
 
+    public int MaxConcurrentSearches => 16;
+
     public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken = default) =>
         AskAsync("read", async (session, jetStream, cancel) =>
         {

@@ -100,7 +100,9 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
         _written += early;
         await writer.Store.DisposeAsync();
         if (obstacle == "a deleted entry") await _archive.RemoveAsync([entry], default);
-        if (obstacle == "a damaged entry") _archive.Damage(entry, world.Chance(0.5) ? 0 : ^10);
+
+        // The byte is in the frame's head or in the update. A later signature would make up for a damaged one.
+        if (obstacle == "a damaged entry") _archive.Damage(entry, world.Chance(0.5) ? 0 : ^(TestSigner.Size + 3));
         return obstacle switch
         {
             "no obstacle" => null,

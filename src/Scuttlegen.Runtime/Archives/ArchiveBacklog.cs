@@ -54,7 +54,7 @@ internal sealed class ArchiveBacklog(
     public string? FindGap() => _gaps
         .Where(last => Misses(last.Source, last.Sequence))
         .Where(last => Find(last.Source)?.Hindrance != Hindrance.Damaged) // A damaged entry has to be deleted first.
-        .Select(static last => UntakenFeed.DescribeGap(last.Source))
+        .Select(UntakenFeed.DescribeGap)
         .FirstOrDefault();
 
     public UntakenFeed? Find(Source source) => _untaken.GetValueOrDefault(source);

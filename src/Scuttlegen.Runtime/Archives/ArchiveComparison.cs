@@ -16,9 +16,12 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
         new(replica.StoreId, replica.Parts.Feeds, replica.Parts.Own, replica.Parts.Gossip, replica.Snapshots)
         {
             Originals = new ArchivedOriginals(replica.Parts.Feeds, replica.Eraser.Report),
+            Intake = replica.Parts.Intake,
         };
 
     public required ArchivedOriginals Originals { get; init; }
+
+    public required FeedIntake Intake { get; init; }
 
     /// <summary>The source under which this peer writes.</summary>
     public Source Self => own.Source;
@@ -65,6 +68,12 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
             || (archived.Source.Peer == own.Source.Peer && !feeds.Evidence.Contains(archived.Source, archived.Hash));
     }
 
+    /// <summary>Whether this peer holds more of another source's feed than an entry, and that feed has not forked.</summary>
+    public bool IsAheadOf(ArchiveEntryInfo archived) => archived.Source != Self
+        && feeds.TryGet(archived.Source, out var feed)
+        && !feed.IsFrozen
+        && feed.LastSequence > archived.Sequence;
+
     /// <summary>
     /// Whether the archive holds a feed at least up to a sequence, on the same branch as this peer. Also <see langword="true"/> if the
     /// snapshot covers the sequence, or if this peer does not know the feed.
@@ -99,6 +108,15 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
         return hash.Prefix == entry.Info.Hash
             ? LiveMessage.ToFrame(of, sender, new BatchSection(section.Source, covered.Hash.Prefix, rest))
             : entry.Frame;
+    }
+
+    /// <summary>The most bytes of a run that holds an entry; <see langword="null"/> if the entry has to be offered alone.</summary>
+    public int? RunLimitFor(ArchiveEntryInfo entry, BatchSection section)
+    {
+        var isSigned = feeds.Signatures.AreRequired && section.Batches is [.., { Signature.IsEmpty: false }];
+        var mayHaveForked = entry.Source == Self || feeds.Proofs.Of(entry.Source) is not null;
+        var mayJoin = isSigned && !mayHaveForked && section.Source == entry.Source && Intake.HoldsNoneBack(entry.Source, section.Batches);
+        return mayJoin ? feeds.MaxRunBytes : null;
     }
 
     /// <summary>The sources about which this peer holds batches or a fork proof that the archive lacks.</summary>

@@ -24,6 +24,12 @@ internal sealed class ArchiveVerdicts
         foreach (var feed in feeds) _watched[feed.Source] = default;
     }
 
+    /// <summary>Forgets the verdicts on some feeds, because their entries are offered again.</summary>
+    public void Forget(HashSet<Source> sources)
+    {
+        foreach (var source in sources.Where(_watched.ContainsKey)) _watched[source] = default;
+    }
+
     /// <summary>Whether a quota or an admission keeps a feed from growing at this moment.</summary>
     public bool IsPaused(Source source) => _intake.SourcesToSkip(_context.Now).Contains(source);
 

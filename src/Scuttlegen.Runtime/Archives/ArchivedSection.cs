@@ -6,6 +6,9 @@ namespace Scuttlegen;
 /// <summary>Reads the batches in an entry of an archive, with the head of their frame.</summary>
 internal static class ArchivedSection
 {
+    // The version, the store, the sender, the type and the message.
+    private const int FrameFields = 5;
+
     /// <returns><see langword="null"/> if the entry holds something else, or is damaged. The store reports that when it gets it.</returns>
     public static (StoreId Store, Source Sender, BatchSection Section)? Read(ArchiveEntry entry)
     {
@@ -37,7 +40,7 @@ internal static class ArchivedSection
 
     private static (StoreId Store, Source Sender)? ReadHead(ref CborReader reader, uint expectedType)
     {
-        reader.ReadArrayHeader();
+        if (reader.ReadArrayHeader() < FrameFields) return null;
         var version = reader.ReadUInt32();
         var store = reader.ReadStoreId();
         var sender = reader.ReadSource();

@@ -46,14 +46,18 @@ internal sealed partial class Archiver
             var reached = Math.Max(covered.GetValueOrDefault(feed.Key).Sequence, CoveredInArchive(feed.Key));
             foreach (var entry in feed)
             {
-                if (Continues(entry, reached)) (end, reached) = (entry, entry.Sequence);
+                if (ArchiveSearch.Continues(entry, reached)) (end, reached) = (entry, entry.Sequence);
             }
 
             // Ignore stray entries that continue no other, if the feed goes on after them. Their author may never have written them.
             var isLastReached = last.Sequence > 0 && last.FirstSequence <= reached + 1;
             var beyond = feed.Where(entry => entry.Sequence > reached).ToList();
-            var linked = beyond.Where((entry, index) => Continues(entry, index == 0 ? reached : beyond[index - 1].Sequence));
+            var linked = beyond.Where((entry, index) => ArchiveSearch.Continues(entry, index == 0 ? reached : beyond[index - 1].Sequence));
             if (isLastReached && !linked.Any()) continue;
+
+            // Also ignore those that the author itself has passed by, with a new update that they do not follow.
+            var isPassedBy = end == last && !beyond.Exists(entry => ArchiveSearch.Continues(entry, reached));
+            if (isPassedBy && await _search.IsByAuthorAsync(last, cancellationToken).ConfigureAwait(false)) continue;
             if (beyond is [.., var furthest]) stranded.Add(furthest);
 
             // If the feed has grown since the list, another peer may have filled the gap.
@@ -68,8 +72,6 @@ internal sealed partial class Archiver
         _store.Access.Announce(() => Backlog.NoteGaps(stranded));
         return content with { Feeds = [.. ends.Values] };
     }
-
-    private static bool Continues(ArchiveEntryInfo entry, ulong reached) => entry.FirstSequence <= reached + 1 && entry.Sequence > reached;
 
     /// <summary>Asks for a list of all entries if the store has not taken a feed because its next entry is missing.</summary>
     private void SuspectGap(UntakenFeed feed)

@@ -7,7 +7,7 @@ namespace Scuttlegen;
 internal sealed partial class Archiver
 {
     // If the store lacks batches of at most this many feeds, search each feed for its first missing entry. With more feeds, read all
-    // entries after _readUpTo instead.
+    // entries after _readUpTo instead, unless that would be the whole archive.
     private const int MaxSearches = 64;
 
     // Up to this position in the archive, the store has taken all entries, except those of the Backlog and of the sources in _skipped.
@@ -23,6 +23,7 @@ internal sealed partial class Archiver
     private async ValueTask ReadAsync(CancellationToken cancellationToken)
     {
         await ReadLackingAsync(cancellationToken).ConfigureAwait(false);
+        await ReadHiddenAsync(cancellationToken).ConfigureAwait(false);
         await ReadProofsAsync(cancellationToken).ConfigureAwait(false);
 
         // The last entry of this peer's own feed is damaged if, even after reading, the store neither holds its batches nor knows of a
@@ -76,6 +77,23 @@ internal sealed partial class Archiver
         foreach (var feed in feeds) NoteIfUntaken(feed, offer, FeedReading.Lacking);
     }
 
+    /// <inheritdoc cref="ArchiveSearch.FindHiddenAsync" path="/summary"/>
+    private async ValueTask ReadHiddenAsync(CancellationToken cancellationToken)
+    {
+        foreach (var last in _store.Read(peer => _archived.Values.Where(peer.IsAheadOf).ToList()))
+        {
+            if (await _search.FindHiddenAsync(last, cancellationToken).ConfigureAwait(false) is { } first)
+            {
+                var offer = BeginOffer([last], cancellationToken);
+                await foreach (var entry in _archive.ReadFeedAsync(last, first, cancellationToken).ConfigureAwait(false))
+                    await offer.TryAddAsync(entry).ConfigureAwait(false);
+                await offer.FlushAsync().ConfigureAwait(false);
+            }
+
+            _search.NoteSearched(last);
+        }
+    }
+
     /// <summary>Reads the fork proofs that re-issues need. A proof is its feed's last entry, and may look like a held batch.</summary>
     private async ValueTask ReadProofsAsync(CancellationToken cancellationToken)
     {
@@ -111,13 +129,8 @@ internal sealed partial class Archiver
     /// </summary>
     private async ValueTask<ulong?> FindFirstAsync(List<ArchiveEntryInfo> feeds, CancellationToken cancellationToken)
     {
-        if (feeds.Count > MaxSearches || _store.Read(static peer => peer.IsEmpty)) return _readUpTo + 1;
-        var starts = new List<(ArchiveEntryInfo Feed, ulong Position)>();
-        foreach (var feed in feeds)
-        {
-            if (await FindNextAsync(feed, cancellationToken).ConfigureAwait(false) is { } position) starts.Add((feed, position));
-        }
-
+        if ((feeds.Count > MaxSearches && _readUpTo > 0) || _store.Read(static peer => peer.IsEmpty)) return _readUpTo + 1;
+        var starts = await _search.FindStartsAsync(feeds, cancellationToken).ConfigureAwait(false);
         foreach (var (feed, position) in starts.OrderBy(static start => start.Position))
         {
             var isRecent = _readUpTo > 0 && position > _readUpTo;
@@ -126,13 +139,5 @@ internal sealed partial class Archiver
         }
 
         return null;
-    }
-
-    /// <summary>Finds the position of the first entry of a feed that the store lacks.</summary>
-    private async ValueTask<ulong?> FindNextAsync(ArchiveEntryInfo feed, CancellationToken cancellationToken)
-    {
-        // Search this peer's own feed from its beginning. Nobody else should write to it, so it may have forked.
-        var held = _store.Read(peer => feed.Source == peer.Self ? 0 : peer.LastSequenceOf(feed.Source));
-        return (await _archive.FindAsync(feed, held, cancellationToken).ConfigureAwait(false))?.Position;
     }
 }

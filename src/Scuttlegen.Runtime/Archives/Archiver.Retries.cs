@@ -31,7 +31,7 @@ internal sealed partial class Archiver
         if (reading == FeedReading.Retry) return known!.Entry.Position;
         var start = reading == FeedReading.Whole
             ? (await _archive.FindAsync(end, 0, cancellationToken).ConfigureAwait(false))?.Position
-            : await FindNextAsync(end, cancellationToken).ConfigureAwait(false);
+            : await _search.FindNextAsync(end, cancellationToken).ConfigureAwait(false);
         return start ?? end.Position;
     }
 

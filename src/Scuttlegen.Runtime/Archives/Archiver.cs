@@ -29,6 +29,7 @@ internal sealed partial class Archiver : IStoreService
     private readonly long _startedAt;
     private readonly Random _random;
     private readonly ArchiveReports _reports;
+    private readonly ArchiveSearch _search;
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _loop;
 
@@ -59,6 +60,7 @@ internal sealed partial class Archiver : IStoreService
     {
         (_archive, _store, _time) = (archive, store, time);
         _reports = new ArchiveReports(store, logger);
+        _search = new ArchiveSearch(archive, store);
         _random = new Random(store.Options.Random?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue));
         _startedAt = time.GetTimestamp();
         _cutToFinish = _store.Read(static peer => peer.Cut?.Chain);

@@ -9,7 +9,10 @@ internal sealed class EntryOffer(IArchivedStore store, CancellationToken cancell
     private const int BytesPerPart = 1024 * 1024;
 
     private readonly Dictionary<Source, List<OfferedEntry>> _offered = [];
-    private List<ReadOnlyMemory<byte>> _part = [];
+
+    // The runs of the next part that later entries of their feeds may join.
+    private readonly Dictionary<Source, EntryRun> _open = [];
+    private List<EntryRun> _part = [];
     private int _bytes;
     private Task _taking = Task.CompletedTask;
 
@@ -19,11 +22,12 @@ internal sealed class EntryOffer(IArchivedStore store, CancellationToken cancell
     /// <summary>Adds an entry if the store lacks it, and returns whether it did.</summary>
     public async ValueTask<bool> TryAddAsync(ArchiveEntry entry)
     {
-        if (!store.Read(peer => peer.Lacks(entry.Info))) return false;
+        if (store.Read(peer => peer.Lacks(entry.Info) ? peer.UncoveredPartOf(entry) : (ReadOnlyMemory<byte>?)null) is not { } frame)
+            return false;
         if (!_offered.TryGetValue(entry.Info.Source, out var ofFeed)) _offered[entry.Info.Source] = ofFeed = [];
         ofFeed.Add(new OfferedEntry(entry.Info, entry.Frame.Length));
         Count++;
-        _part.Add(store.Read(peer => peer.UncoveredPartOf(entry)));
+        AddToPart(entry with { Frame = frame });
         _bytes += entry.Frame.Length;
         if (_bytes >= BytesPerPart) await PassPartAsync().ConfigureAwait(false);
         return true;
@@ -49,11 +53,41 @@ internal sealed class EntryOffer(IArchivedStore store, CancellationToken cancell
         return lowest;
     }
 
+    private void AddToPart(ArchiveEntry entry)
+    {
+        var content = ArchivedSection.Read(entry);
+        var maxBytes = content is { Section: var section } ? store.Read(peer => peer.RunLimitFor(entry.Info, section)) : null;
+        if (maxBytes is null)
+        {
+            // This entry may be a proof or a re-issue, so no later one may overtake it.
+            _open.Clear();
+            _part.Add(new EntryRun(entry, content: null));
+        }
+        else if (_open.GetValueOrDefault(entry.Info.Source)?.TryAdd(entry, content!.Value, maxBytes.Value) != true)
+        {
+            _part.Add(_open[entry.Info.Source] = new EntryRun(entry, content));
+        }
+    }
+
     private async ValueTask PassPartAsync()
     {
         await _taking.ConfigureAwait(false);
-        _taking = store.TakeAsync(_part, cancellationToken).AsTask();
+        _taking = TakeAsync(_part);
+        _open.Clear();
         _part = [];
         _bytes = 0;
+    }
+
+    private async Task TakeAsync(List<EntryRun> runs)
+    {
+        await store.TakeAsync(runs.ConvertAll(static run => run.ToFrame()), cancellationToken).ConfigureAwait(false);
+        var refused = store.Read(peer => runs.Where(run => run.Entries is [_, .., var last] && peer.Lacks(last.Info)).ToList());
+        if (refused.Count == 0) return;
+
+        // One bad entry spoils its run. Offer these feeds entry by entry, so that the store takes the good ones and names the bad one.
+        var sources = refused.Select(static run => run.Entries[0].Info.Source).ToHashSet();
+        var entries = runs.SelectMany(static run => run.Entries).Where(entry => sources.Contains(entry.Info.Source));
+        using (store.Access.Gate.Enter()) store.Backlog.Verdicts.Forget(sources);
+        await store.TakeAsync([.. entries.Select(static entry => entry.Frame)], cancellationToken).ConfigureAwait(false);
     }
 }

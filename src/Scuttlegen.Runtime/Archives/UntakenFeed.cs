@@ -59,7 +59,7 @@ internal sealed record UntakenFeed(ArchiveEntryInfo End, ArchiveEntryInfo Entry,
     /// <summary>The problem to report if the feed is a writer's; <see langword="null"/> if there is none.</summary>
     public string? Problem => Hindrance switch
     {
-        Hindrance.Gap => DescribeGap(End.Source),
+        Hindrance.Gap => DescribeGap(Entry),
         Hindrance.NotAdmitted => Refusal,
         Hindrance.Damaged => $"{Refusal} Delete that entry, and connect a peer that has the updates. It adds them to the archive again.",
         _ => null,
@@ -67,7 +67,7 @@ internal sealed record UntakenFeed(ArchiveEntryInfo End, ArchiveEntryInfo Entry,
 
     private string Refusal => $"This peer lacks updates of {End.Source}. It cannot take entry {Entry.Position} of the archive: {Why}.";
 
-    public static string DescribeGap(Source source) =>
-        $"The archive lacks updates of {source}, so this peer cannot use the later ones either. Connect a peer that has them. "
-        + "They are then added to the archive again.";
+    public static string DescribeGap(ArchiveEntryInfo later) =>
+        $"The archive lacks updates of {later.Source}, so this peer cannot use the later ones either. Connect a peer that has them. "
+        + $"They are then added to the archive again. If nobody has written them, delete entry {later.Position}.";
 }

@@ -29,7 +29,7 @@ public sealed class UntakenEntryTests : IAsyncDisposable
     {
         await WriteAsync();
         if (isDeleted) await _archive.RemoveAsync([4], Cancel);
-        else _archive.Damage(4, ^10);
+        else _archive.Damage(4, ^(TestSigner.Size + 3)); // In the update. A later signature makes up for a damaged one.
         await using var reader = await OpenAsync(table: new LedgerTable { Level = level });
 
         var obstacle = await reader.Sync.TryCatchUpAsync(Cancel);
@@ -79,7 +79,6 @@ public sealed class UntakenEntryTests : IAsyncDisposable
     [InlineData(0)]
     [InlineData(2)]
     [InlineData(3)]
-    [InlineData(4)]
     public async Task A_last_entry_that_is_junk_or_a_copy_does_not_hide_a_gap(int copied)
     {
         var author = await WriteAsync();
@@ -93,6 +92,18 @@ public sealed class UntakenEntryTests : IAsyncDisposable
         Assert.Equal(SyncCause.Archive, obstacle?.Cause);
         await Eventually.Holds(() => reader.Health.ArchiveFailure is not null);
         Assert.False(reader.Sync.Status.HasSynced);
+    }
+
+    [Fact]
+    public async Task A_last_entry_that_fills_a_gap_lets_the_later_updates_in()
+    {
+        await WriteAsync();
+        await AppendAsync(_archive.Entries[3]);
+        await _archive.RemoveAsync([4], Cancel);
+        await using var reader = await OpenAsync(table: new LedgerTable { Level = 7 });
+
+        Assert.Null(await reader.Sync.TryCatchUpAsync(Cancel));
+        Assert.Equal(Written, reader.History.Count);
     }
 
     [Fact]
