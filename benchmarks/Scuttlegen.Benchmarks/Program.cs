@@ -13,6 +13,7 @@ using Scuttlegen.Benchmarks.Codec;
 using Scuttlegen.Benchmarks.Crdt;
 using Scuttlegen.Benchmarks.Fanout;
 using Scuttlegen.Benchmarks.Generator;
+using Scuttlegen.Benchmarks.Growth;
 using Scuttlegen.Benchmarks.Log;
 using Scuttlegen.Benchmarks.Sequences;
 using Scuttlegen.Benchmarks.Tables;
@@ -21,6 +22,12 @@ using Scuttlegen.Benchmarks.Throughput;
 if (args is ["log", .. var which])
 {
     LogFigures.Run(dispatchingOnly: which is ["dispatch"]);
+    return 0;
+}
+
+if (args is ["growth", .. var growth])
+{
+    await GrowthFigures.RunAsync(growth);
     return 0;
 }
 

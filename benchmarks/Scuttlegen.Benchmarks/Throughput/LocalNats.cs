@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using System.Text.Json;
 
 namespace Scuttlegen.Benchmarks.Throughput;
 
@@ -10,6 +11,7 @@ internal sealed class LocalNats : IAsyncDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("scuttlegen-nats-").FullName;
     private readonly List<Process> _servers = [];
+    private readonly int _monitorPort = FreePort();
 
     public string Url { get; private set; } = "";
 
@@ -39,6 +41,7 @@ internal sealed class LocalNats : IAsyncDisposable
             await File.WriteAllTextAsync(file, string.Create(CultureInfo.InvariantCulture, $$"""
                 server_name: "server-{{i}}"
                 listen: "127.0.0.1:{{ports[i]}}"
+                {{(i == 0 ? $"http: \"127.0.0.1:{nats._monitorPort}\"" : "")}}
                 jetstream { store_dir: "{{nats._folder}}/{{i}}" }
                 {{(count == 1 ? "" : $"cluster {{ name: local, listen: \"127.0.0.1:{ports[count + i]}\", routes: [ {routes} ] }}")}}
 
@@ -48,6 +51,14 @@ internal sealed class LocalNats : IAsyncDisposable
 
         foreach (var port in ports[..count]) await AcceptsAsync(port);
         return nats;
+    }
+
+    /// <summary>How many bytes of messages the first server has sent so far.</summary>
+    public async Task<long> CountSentBytesAsync()
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        using var answer = JsonDocument.Parse(await http.GetStringAsync(new Uri($"http://127.0.0.1:{_monitorPort}/varz")));
+        return answer.RootElement.GetProperty("out_bytes").GetInt64();
     }
 
     public async ValueTask DisposeAsync()
