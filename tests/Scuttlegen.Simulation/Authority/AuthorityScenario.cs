@@ -25,6 +25,7 @@ internal sealed class AuthorityScenario : IScenario
     private readonly bool _isSigned, _withCuts;
     private readonly StoreHosting? _hosting;
     private readonly bool _notesCrashes;
+    private readonly bool _missesUpgrade;
     private long _dispatched;
 
     /// <param name="seed">Determines everything that happens.</param>
@@ -42,6 +43,9 @@ internal sealed class AuthorityScenario : IScenario
         _verdicts = new Verdicts(_world, _allowed);
         _newest = new DeskTable(BoardVersion.Newest, _owners) { UsesClock = seed % 8 == 5 };
         _notesCrashes = seed % 3 == 1;
+
+        // By chance alone, hardly any authority would stay on an old version for a month.
+        _missesUpgrade = seed % 10 == 8;
         if (_world.Chance(0.25)) _keys = new RoomKeys(_world, _peers);
 
         // A device takes back wrong stamps only when it hears the authority itself.
@@ -66,7 +70,7 @@ internal sealed class AuthorityScenario : IScenario
 
         if (hasRelay) AddRelay();
         var old = _newest.UsesClock ? _newest : DrawOldVersion();
-        foreach (var owner in _owners) _servers.Add(AddPeer(NewDisk(owner), _world.Chance(0.5) ? old : _newest));
+        foreach (var owner in _owners) _servers.Add(AddPeer(NewDisk(owner), _missesUpgrade || _world.Chance(0.5) ? old : _newest));
         for (var i = _world.Random.Next(2, 4); i > 0; i--) _devices.Add(AddPeer(NewDisk(DrawPeer()), _world.Chance(0.5) ? old : _newest));
         _world.Trace($"signed {_isSigned}, cuts {_withCuts}, forgets {_allowed.Forgets}, keys {_keys is not null}, {_network.Topology}");
     }
@@ -83,6 +87,7 @@ internal sealed class AuthorityScenario : IScenario
         ScheduleWork();
         if (_newest.UsesClock) Sometimes(3, () => JumpClock(Pick(_devices), Pick([-2, 365])));
         if (_newest.UsesClock) Sometimes(3, () => Pick(_devices).CorrectClock());
+        if (_missesUpgrade) _world.Schedule(Work * 0.75, () => JumpClock(_servers[0], days: 31));
         Sometimes(_world.Random.Next(12), MakeFault);
         Sometimes(_world.Random.Next(8), () => _watches[Pick(_peers)].CheckHistory());
         Sometimes(_world.Random.Next(8), () => _peers.ForEach(peer => _watches[peer].Resume()));
@@ -118,7 +123,7 @@ internal sealed class AuthorityScenario : IScenario
 
     private DeskTable DrawOldVersion()
     {
-        switch (_world.Random.Next(7))
+        switch (_missesUpgrade ? 1 : _world.Random.Next(7))
         {
             case 0:
                 _world.See("a log that is switched on");
