@@ -126,6 +126,8 @@ internal sealed class UpdateLog(StampOrder order, Dependencies dependencies)
             if (rest.Length > 0) kept.Add(ToChunk(rest));
         }
 
+        // Another chunk may be the last one now. It is appended to, so it must not be shared with a copy of the log.
+        if (kept.Count > 0) kept[^1] = kept[^1].Copy();
         _chunks = kept;
         Count = count;
         return position;

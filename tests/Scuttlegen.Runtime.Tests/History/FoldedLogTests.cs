@@ -55,6 +55,22 @@ public sealed class FoldedLogTests
         Assert.Equal(2, calls);
     }
 
+    [Fact]
+    public void Appending_after_the_last_chunk_was_removed_changes_no_copy()
+    {
+        var table = new MosaicTable([new MosaicKind(0, 1, 0, 0, 1, Throws: false, Commutes: false)]);
+        var entries = Enumerable.Range(1, 3).Select(static time => new LogEntry(null, 0, (ulong)time, (ulong)time, 0, 0)).ToArray();
+        var log = Decode(table, [entries[1]]);
+        log.PutBefore(Decode(table, [entries[0]]));
+
+        var copy = log.Copy(new Dependencies(table.Facts));
+        copy.Remove(static entry => entry.Time == 2);
+        copy.Append(in entries[2]);
+
+        Assert.Equal([1UL, 2], log.View().Copy(0).Select(static entry => entry.Time));
+        Assert.Equal([1UL, 3], copy.View().Copy(0).Select(static entry => entry.Time));
+    }
+
     private ReplayLog<ImmutableArray<int>> New(MosaicTable table) =>
         new(table, new StampOrder(_sources), new ReplayContext(Store, _sources), static (_, _) => { });
 
