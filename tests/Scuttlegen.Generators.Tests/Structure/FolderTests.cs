@@ -120,6 +120,9 @@ public sealed class FolderTests
         ["Undo"] = ["Actions", "Driver", "Events", "Generated", "History", "Ids", "Replica", "Store", "Sync", "Tables", "Wire", "Writing"],
     };
 
+    // The parents of the folders, the lowest first.
+    private static readonly string[] Layers = ["Basics", "Replication", "State", "Peer", "Services", "Api"];
+
     private static readonly string[] Core =
     [
         "Ids", "Wire", "Signing", "Cuts", "Encryption", "Feeds", "Jobs", "Modules", "Gossip", "SnapshotTransfer", "History", "Divergence",
@@ -144,6 +147,18 @@ public sealed class FolderTests
             .Except(Uses.Value.Select(static use => (use.From, use.To)));
         string[] faults = [.. forbidden.Select(static use => $"{use}").Distinct(), .. unused.Select(static pair => $"Not used: {pair}")];
         Assert.True(faults.Length == 0, string.Join('\n', faults));
+    }
+
+    [Fact]
+    public void No_folder_knows_one_of_a_higher_layer()
+    {
+        var parents = Directory.GetDirectories(Runtime).Select(Path.GetFileName).Except(["bin", "obj"])
+            .Where(static name => !name!.StartsWith("build", StringComparison.Ordinal));
+        Assert.Equal(Layers.Order(StringComparer.Ordinal), parents.Order(StringComparer.Ordinal));
+        Assert.DoesNotContain(Layers, static layer => Directory.EnumerateFiles(Path.Combine(Runtime, layer)).Any());
+        Assert.All(Known, static folder => Assert.DoesNotContain(folder.Value, other => LayerOf(other) > LayerOf(folder.Key)));
+
+        static int LayerOf(string folder) => Array.FindIndex(Layers, layer => Directory.Exists(Path.Combine(Runtime, layer, folder)));
     }
 
     [Fact, Slow]
@@ -186,7 +201,7 @@ public sealed class FolderTests
     private static IEnumerable<string> Files() =>
         Folders().SelectMany(static folder => Directory.GetFiles(folder, "*.cs", SearchOption.AllDirectories));
 
-    private static IEnumerable<string> Folders() => Directory.GetDirectories(Runtime).Where(static folder => Directory.EnumerateFiles(folder, "*.cs").Any() && Path.GetFileName(folder) != "build");
+    private static IEnumerable<string> Folders() => Layers.SelectMany(static layer => Directory.GetDirectories(Path.Combine(Runtime, layer)));
 
     /// <summary>Each name of a type, and where that is declared, if in the runtime. Also each use of a member of the replica.</summary>
     private static IEnumerable<Use> Find()
@@ -217,7 +232,7 @@ public sealed class FolderTests
         }
     }
 
-    private static string FolderOf(SyntaxTree tree) => Path.GetRelativePath(Runtime, tree.FilePath).Split(Path.DirectorySeparatorChar)[0];
+    private static string FolderOf(SyntaxTree tree) => Path.GetRelativePath(Runtime, tree.FilePath).Split(Path.DirectorySeparatorChar)[1];
 
     private sealed record Use(string From, string? To, string File, string Type, string? ReplicaMember = null)
     {
