@@ -16,8 +16,10 @@ internal static class ArchiveErrors
 
     private const string TriedAgain = "The store goes on without the archive, and tries again";
 
+    private const string MayElect = "A cluster may be electing a leader, which takes some seconds";
+
     private const string MayBeFull =
-        $"{TriedAgain}. If this lasts, check whether JetStream's disk is full: the server then needs space and a restart";
+        $"{TriedAgain}. If this lasts for minutes, check whether JetStream's disk is full: the server then needs space and a restart";
 
     private const int NotEnabled = 10076, NotEnabledForAccount = 10039;
     private const int ReplicasNotSupported = 10074, NoSuitablePeers = 10005, InsufficientResources = 10023, SubjectOverlap = 10065;
@@ -98,7 +100,7 @@ internal static class ArchiveErrors
             // A leaf node without its uplink gives the same answer as a server without JetStream.
             NatsNoRespondersException when hasAnswered || options.Domain is not null => (
                 ArchiveProblem.Unreachable,
-                "JetStream does not answer. The uplink of a leaf node may be down, or a cluster may have no leader",
+                $"JetStream does not answer. {MayElect}, or the uplink of a leaf node may be down",
                 hasAnswered ? MayBeFull : $"{MayBeFull}. Also check {Options}.{nameof(NatsArchiveOptions.Domain)}"),
             NatsNoRespondersException => (
                 ArchiveProblem.NotEnabled,
@@ -110,7 +112,7 @@ internal static class ArchiveErrors
             _ when IsUnanswered(exception) => (
                 ArchiveProblem.Unreachable,
                 string.Create(CultureInfo.InvariantCulture, $"there was no answer within {options.Timeout.TotalSeconds:0.###} s")
-                    + ". The network or the uplink of a leaf node may be down",
+                    + $". {MayElect}, or the network or the uplink of a leaf node may be down",
                 session is { HasReachedLimit: true } ? "Raise the server's max_subscriptions: the archive needs two more" : MayBeFull),
             OperationCanceledException or ObjectDisposedException => (ArchiveProblem.Unreachable, "the connection was lost", TriedAgain),
             IOException => (ArchiveProblem.Unreachable, exception.Message, TriedAgain),

@@ -113,8 +113,9 @@ internal sealed class ArchiveReader
         await FetchAsync(part, messages, cancellationToken).ConfigureAwait(false);
 
         // The next message alone may be larger.
-        if (messages.Count == 0) await FetchAsync(new NatsJSFetchOpts { MaxMsgs = 1 }, messages, cancellationToken).ConfigureAwait(false);
-        if (messages.Count == 0) await ConfirmEndAsync(cancellationToken).ConfigureAwait(false);
+        if (messages.Count == 0 && !_isAtEnd)
+            await FetchAsync(new NatsJSFetchOpts { MaxMsgs = 1 }, messages, cancellationToken).ConfigureAwait(false);
+        if (messages.Count == 0 && !_isAtEnd) await ConfirmEndAsync(cancellationToken).ConfigureAwait(false);
         if (_isAtEnd) await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
         return messages;
     }
@@ -125,11 +126,32 @@ internal sealed class ArchiveReader
     /// </summary>
     private async ValueTask ConfirmEndAsync(CancellationToken cancellationToken)
     {
+        if (!await FindEndAsync(cancellationToken).ConfigureAwait(false)) throw new NatsNoRespondersException();
+    }
+
+    /// <summary>Older servers, such as 2.9, do not answer a fetch at all if the remaining messages were deleted.</summary>
+    private async ValueTask<bool> IsSilentAtEndAsync(CancellationToken cancellationToken)
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        patience.CancelAfter(LongestSilence);
+        try
+        {
+            return await FindEndAsync(patience.Token).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is NatsException or OperationCanceledException)
+        {
+            // The caller reports the first silence.
+            cancellationToken.ThrowIfCancellationRequested();
+            return false;
+        }
+    }
+
+    private async ValueTask<bool> FindEndAsync(CancellationToken cancellationToken)
+    {
         var config = _consumer.Info.Config;
         var request = new StreamMsgGetRequest { Seq = Math.Max(_position + 1, config.OptStartSeq), NextBySubj = config.FilterSubject };
         var answer = await _stream.GetDirectAsync<byte[]>(request, cancellationToken: cancellationToken).ConfigureAwait(false);
-        _isAtEnd = answer.Headers?.Code == NotFound || ArchiveSubjects.ToMessage(answer).Position > _last;
-        if (!_isAtEnd) throw new NatsNoRespondersException();
+        return _isAtEnd = answer.Headers?.Code == NotFound || ArchiveSubjects.ToMessage(answer).Position > _last;
     }
 
     /// <summary>
@@ -183,7 +205,7 @@ internal sealed class ArchiveReader
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new NatsNoReplyException();
+            if (!await IsSilentAtEndAsync(cancellationToken).ConfigureAwait(false)) throw new NatsNoReplyException();
         }
     }
 

@@ -92,7 +92,10 @@ internal sealed partial class NatsArchive : IArchive
                 var request = new StreamMsgGetRequest { Seq = middle, NextBySubj = _subjects.Of(feed.Source) };
                 var message = await stream.GetDirectAsync<byte[]>(request, cancellationToken: cancel).ConfigureAwait(false);
                 if (_subjects.Read(ArchiveSubjects.ToMessage(message)) is not { } entry) break;
-                if (entry.Sequence <= sequence) low = entry.Position + 1;
+
+                // The last entry says nothing about those before it: it may be a copy of an old one.
+                if (entry.Position >= feed.Position) high = middle;
+                else if (entry.Sequence <= sequence) low = entry.Position + 1;
                 else (found, high) = (entry, middle);
             }
 

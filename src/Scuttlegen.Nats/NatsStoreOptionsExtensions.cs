@@ -37,7 +37,11 @@ public static class NatsStoreOptionsExtensions
         // Checked here, where the mistake is, and not when the store opens.
         _ = nats.ToClientOptions();
         return options.UseTransport(store =>
-            new NatsTransport(nats with { LoggerFactory = ChooseLog(nats.LoggerFactory, store.LoggerFactory) }) { ServesOneStore = true });
+        {
+            var log = ChooseLog(nats.LoggerFactory, store.LoggerFactory);
+            var isShared = log == store.LoggerFactory;
+            return new NatsTransport(nats with { LoggerFactory = log }) { ServesOneStore = true, SharesLogWithStore = isShared };
+        });
 
         static ILoggerFactory ChooseLog(ILoggerFactory ofTransport, ILoggerFactory ofStore)
         {

@@ -70,6 +70,9 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
     /// </summary>
     internal bool ServesOneStore { get; init; }
 
+    /// <summary>Whether the only store writes to the same log. It logs each disconnection there itself.</summary>
+    internal bool SharesLogWithStore { get; init; }
+
     internal string SubjectPrefix => _options.SubjectPrefix;
 
     internal Backoff Backoff => new(_options.ReconnectDelayMin, _options.ReconnectDelayMax);
@@ -285,7 +288,7 @@ public sealed class NatsTransport : ITransport, IArchiveTransport
             if (!_reasonsLogged.Add(reason)) return;
         }
 
-        _logger.Disconnected(reason);
+        if (!SharesLogWithStore) _logger.Disconnected(reason);
     }
 
     /// <summary>Keeps a link subscribed until it leaves or the connection ends. Never throws.</summary>

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace Scuttlegen.Nats.Tests;
 
 /// <summary>An archive on a real cluster of three servers.</summary>
+[Slow]
 public sealed class ArchiveClusterTests
 {
     [Fact]

@@ -38,7 +38,7 @@ public sealed class ArchiveCostTests
         await using var reader = await Archives.OpenAsync(server.Url, configure: Archives.Sign);
 
         await Eventually.Holds(() => string.Join(' ', reader.Health.Problems).Contains($"entry {position} ", StringComparison.Ordinal));
-        Assert.Equal(Entries - 1, reader.State.Notes.Count);
+        await Eventually.Holds(() => reader.State.Notes.Count == Entries - 1);
     }
 
     [Fact]

@@ -30,6 +30,11 @@ public sealed class ArchiveStrayEntryTests : IAsyncDisposable
         await WriteAsync(server, 6 - held);
         var entries = await client.Archive.ReadAsync(1, Cancel).ToListAsync(Cancel);
         var copy = entries[0] with { Info = entries[0].Info with { Position = entries[^1].Info.Position } };
+
+        // Most steps of a search then meet the copy.
+        await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
+        var jetStream = new NatsJSContext(connection);
+        for (var i = 0; i < 30; i++) await jetStream.PublishAsync($"scuttlegen.{Archives.Store}.archive.x", i, cancellationToken: Cancel);
         Assert.NotEqual(0UL, await client.Archive.AppendAsync(copy, Cancel));
 
         Assert.Equal(6, await ReadAsync(server));

@@ -38,12 +38,14 @@ public sealed class ConnectionTests
     }
 
     [Fact]
-    public async Task A_store_s_own_connection_logs_where_the_store_does()
+    public async Task A_store_s_own_connection_logs_where_the_store_does_and_an_outage_once()
     {
         await using var server = NatsServer.Reserve();
         var log = new LogRecorder();
         await using var store = await LedgerStore.OpenAsync(o => (o with { LoggerFactory = log }).AllowUnsigned().UseNats(server.Url));
-        await log.UntilAsync(LogLevel.Debug, "Fail to connect", 1);
+        await log.UntilAsync(LogLevel.Debug, "Fail to connect", 3);
+        await log.UntilAsync(LogLevel.Warning, "refused", 1);
+        Assert.Equal(1, log.Count(LogLevel.Warning, "refused"));
     }
 
     [Fact]

@@ -6,6 +6,7 @@ using Scuttlegen.Monitoring;
 namespace Scuttlegen.Nats.Tests;
 
 /// <summary>A peer comes back by itself when the server accepts again what it has refused.</summary>
+[Slow]
 public sealed class RecoveryTests : IDisposable
 {
     private const string Everything = """{ publish: ">", subscribe: ">" }""";

@@ -5,6 +5,7 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Tests;
 
 /// <summary>An erasure also deletes the originals of re-issued updates, but never the last copy of an update.</summary>
+[Slow]
 public sealed class ErasedOriginalTests : IAsyncDisposable
 {
     private const string Secret = "card 4111";

@@ -68,11 +68,15 @@ internal sealed class ArchiveComparison(StoreId store, FeedSet feeds, OwnFeed ow
             || (archived.Source.Peer == own.Source.Peer && !feeds.Evidence.Contains(archived.Source, archived.Hash));
     }
 
-    /// <summary>Whether this peer holds more of another source's feed than an entry, and that feed has not forked.</summary>
-    public bool IsAheadOf(ArchiveEntryInfo archived) => archived.Source != Self
-        && feeds.TryGet(archived.Source, out var feed)
-        && !feed.IsFrozen
-        && feed.LastSequence > archived.Sequence;
+    /// <summary>
+    /// Compares the end of this peer's feed with an entry: above 0 if the feed is longer, 0 if both end at the same update.
+    /// <see langword="null"/> for its own feed, an unknown one, and one that has forked.
+    /// </summary>
+    public int? LeadOver(ArchiveEntryInfo archived)
+    {
+        var isComparable = feeds.TryGet(archived.Source, out var feed) && !feed.IsFrozen && archived.Source != Self;
+        return isComparable ? feed!.LastSequence.CompareTo(archived.Sequence) : null;
+    }
 
     /// <summary>
     /// Whether the archive holds a feed at least up to a sequence, on the same branch as this peer. Also <see langword="true"/> if the

@@ -3,9 +3,6 @@ namespace Scuttlegen;
 /// <summary>Finds the entries of an archive at which the store has to begin reading. Only the archiver's loop uses it.</summary>
 internal sealed class ArchiveSearch(IArchive archive, IArchivedStore store)
 {
-    // For each feed, the position of the last entry before which nothing is hidden.
-    private readonly Dictionary<Source, ulong> _searchedBefore = [];
-
     /// <summary>Whether an entry holds the update after a sequence.</summary>
     public static bool Continues(ArchiveEntryInfo entry, ulong reached) => entry.FirstSequence <= reached + 1 && entry.Sequence > reached;
 
@@ -35,21 +32,6 @@ internal sealed class ArchiveSearch(IArchive archive, IArchivedStore store)
             : await FindNextAsync(last, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>
-    /// Searches a feed whose last entry ends earlier than the store's feed. That entry may be a copy of an old one, and hide later ones. A
-    /// peer leaves such a copy if it stops while it adds a feed again.
-    /// </summary>
-    /// <returns>The position of the first hidden entry that the store lacks; <see langword="null"/> if there is none.</returns>
-    public async ValueTask<ulong?> FindHiddenAsync(ArchiveEntryInfo last, CancellationToken cancellationToken)
-    {
-        if (_searchedBefore.GetValueOrDefault(last.Source) == last.Position) return null;
-        var first = await FindNextAsync(last with { Sequence = ulong.MaxValue }, cancellationToken).ConfigureAwait(false);
-        return first < last.Position ? first : null;
-    }
-
-    /// <summary>Notes that the entries before a feed's last one need not be searched again.</summary>
-    public void NoteSearched(ArchiveEntryInfo last) => _searchedBefore[last.Source] = last.Position;
-
     /// <summary>Whether the author has added a feed's last entry itself. Another peer may lack the rest of the feed.</summary>
     public async ValueTask<bool> IsByAuthorAsync(ArchiveEntryInfo last, CancellationToken cancellationToken)
     {
@@ -58,6 +40,6 @@ internal sealed class ArchiveSearch(IArchive archive, IArchivedStore store)
         return false;
     }
 
-    // Search this peer's own feed from its beginning. Nobody else should write to it, so it may have forked.
+    // If the store lacks entries of its own feed, that feed may have forked anywhere. So it is searched from its beginning.
     private ulong HeldOf(Source source) => store.Read(peer => source == peer.Self ? 0 : peer.LastSequenceOf(source));
 }

@@ -23,7 +23,7 @@ internal sealed partial class Archiver
     private async ValueTask ReadAsync(CancellationToken cancellationToken)
     {
         await ReadLackingAsync(cancellationToken).ConfigureAwait(false);
-        await ReadHiddenAsync(cancellationToken).ConfigureAwait(false);
+        await _hidden.ReadAsync(_archived.Values, cancellationToken).ConfigureAwait(false);
         await ReadProofsAsync(cancellationToken).ConfigureAwait(false);
 
         // The last entry of this peer's own feed is damaged if, even after reading, the store neither holds its batches nor knows of a
@@ -64,7 +64,7 @@ internal sealed partial class Archiver
         _store.SetReading(true);
         if (await FindFirstAsync(feeds, cancellationToken).ConfigureAwait(false) is not { } first) return;
         var wanted = feeds.Select(static feed => feed.Source).ToHashSet();
-        var offer = BeginOffer(feeds, cancellationToken);
+        var offer = EntryOffer.Begin(_store, feeds, cancellationToken);
         await foreach (var entry in _archive.ReadAsync(first, cancellationToken).ConfigureAwait(false))
         {
             // Skip an entry of a feed that is not wanted, but only if the entry existed at the last look. The wanted feeds were chosen from
@@ -75,23 +75,6 @@ internal sealed partial class Archiver
 
         await offer.FlushAsync().ConfigureAwait(false);
         foreach (var feed in feeds) NoteIfUntaken(feed, offer, FeedReading.Lacking);
-    }
-
-    /// <inheritdoc cref="ArchiveSearch.FindHiddenAsync" path="/summary"/>
-    private async ValueTask ReadHiddenAsync(CancellationToken cancellationToken)
-    {
-        foreach (var last in _store.Read(peer => _archived.Values.Where(peer.IsAheadOf).ToList()))
-        {
-            if (await _search.FindHiddenAsync(last, cancellationToken).ConfigureAwait(false) is { } first)
-            {
-                var offer = BeginOffer([last], cancellationToken);
-                await foreach (var entry in _archive.ReadFeedAsync(last, first, cancellationToken).ConfigureAwait(false))
-                    await offer.TryAddAsync(entry).ConfigureAwait(false);
-                await offer.FlushAsync().ConfigureAwait(false);
-            }
-
-            _search.NoteSearched(last);
-        }
     }
 
     /// <summary>Reads the fork proofs that re-issues need. A proof is its feed's last entry, and may look like a held batch.</summary>

@@ -8,7 +8,7 @@ internal sealed partial class Archiver
         var reading = _store.Read(_ => Backlog.Plan(end, Now));
         if (reading == FeedReading.None) return;
         var first = await FindStartAsync(end, reading, cancellationToken).ConfigureAwait(false);
-        var offer = BeginOffer([end], cancellationToken);
+        var offer = EntryOffer.Begin(_store, [end], cancellationToken);
         await foreach (var entry in _archive.ReadFeedAsync(end, first, cancellationToken).ConfigureAwait(false))
         {
             if (!await offer.TryAddAsync(entry).ConfigureAwait(false)) continue;
@@ -38,7 +38,7 @@ internal sealed partial class Archiver
     /// <summary>Passes a single entry to the store, and returns whether the store has taken it.</summary>
     private async ValueTask<bool> ProbeAsync(ArchiveEntryInfo end, ulong position, CancellationToken cancellationToken)
     {
-        var offer = BeginOffer([end], cancellationToken);
+        var offer = EntryOffer.Begin(_store, [end], cancellationToken);
         await foreach (var entry in _archive.ReadFeedAsync(end, position, cancellationToken).ConfigureAwait(false))
         {
             if (await offer.TryAddAsync(entry).ConfigureAwait(false)) break;
@@ -46,13 +46,6 @@ internal sealed partial class Archiver
 
         await offer.FlushAsync().ConfigureAwait(false);
         return offer.FindUntaken(end.Source) is null;
-    }
-
-    private EntryOffer BeginOffer(List<ArchiveEntryInfo> feeds, CancellationToken cancellationToken)
-    {
-        _store.SetReading(true);
-        using (_store.Access.Gate.Enter()) Backlog.Verdicts.Watch(feeds);
-        return new EntryOffer(_store, cancellationToken);
     }
 
     private void NoteIfUntaken(ArchiveEntryInfo end, EntryOffer offer, FeedReading reading)

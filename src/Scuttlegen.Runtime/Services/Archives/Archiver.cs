@@ -30,6 +30,7 @@ internal sealed partial class Archiver : IStoreService
     private readonly Random _random;
     private readonly ArchiveReports _reports;
     private readonly ArchiveSearch _search;
+    private readonly HiddenEntries _hidden;
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _loop;
 
@@ -61,6 +62,7 @@ internal sealed partial class Archiver : IStoreService
         (_archive, _store, _time) = (archive, store, time);
         _reports = new ArchiveReports(store, logger);
         _search = new ArchiveSearch(archive, store);
+        _hidden = new HiddenEntries(archive, store, _search);
         _random = new Random(store.Options.Random?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue));
         _startedAt = time.GetTimestamp();
         _cutToFinish = _store.Read(static peer => peer.Cut?.Chain);
@@ -196,7 +198,12 @@ internal sealed partial class Archiver : IStoreService
         // If the answer lists all feeds, forget up to which position the entries were read. The archive may be a new one, whose positions
         // begin again.
         if (content.IsComplete) _readUpTo = 0;
-        if (!Answers) _isRead = false;
+        if (!Answers)
+        {
+            _isRead = false;
+            _hidden.NoteConnection(content.Feeds);
+        }
+
         (_content, _mustLook, _connectionChangesAtLook, _answers) = (content, false, connectionChanges, true);
         Signal();
     }

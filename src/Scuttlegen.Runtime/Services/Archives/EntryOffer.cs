@@ -19,6 +19,14 @@ internal sealed class EntryOffer(IArchivedStore store, CancellationToken cancell
     /// <summary>How many entries were added.</summary>
     public int Count { get; private set; }
 
+    /// <summary>Begins an offer, and collects the store's verdicts on some feeds.</summary>
+    public static EntryOffer Begin(IArchivedStore store, List<ArchiveEntryInfo> feeds, CancellationToken cancellationToken)
+    {
+        store.SetReading(true);
+        using (store.Access.Gate.Enter()) store.Backlog.Verdicts.Watch(feeds);
+        return new EntryOffer(store, cancellationToken);
+    }
+
     /// <summary>Adds an entry if the store lacks it, and returns whether it did.</summary>
     public async ValueTask<bool> TryAddAsync(ArchiveEntry entry)
     {

@@ -46,14 +46,16 @@ internal static class FoldedRanges
         for (var i = ranges.Count - 2; i >= 0; i--)
         {
             var allowedGap = Math.Max(recent, (long)GapPerDistance * (head - laterState));
-            var needsState = ranges[i].State is not null && laterState - StateBefore(i) > allowedGap;
-            var joinedLength = kept[^1].End - (i == 0 ? 0 : ranges[i - 1].End);
+            var gapWithoutIt = laterState - StateBefore(i);
+            var needsState = ranges[i].State is not null && gapWithoutIt > allowedGap;
+            var start = i == 0 ? 0 : ranges[i - 1].End;
+            var isTooLongToJoin = kept[^1].End - start > LongestFor(recent);
             if (needsState)
             {
                 kept.Add(ranges[i]);
                 laterState = ranges[i].End;
             }
-            else if (joinedLength > LongestFor(recent))
+            else if (isTooLongToJoin)
             {
                 kept.Add(ranges[i].State is null ? ranges[i] : ranges[i] with { State = null });
             }

@@ -39,7 +39,11 @@ public sealed partial class History<TState>
     internal (int First, int Last) SharedWith(History<TState> earlier)
     {
         if (!ReferenceEquals(_folded, earlier._folded))
-            return (Confirmed is null && Removals == earlier.Removals ? CountUnmoved(earlier) : 0, 0);
+        {
+            var hasOnlyGrown = Confirmed is null && Removals == earlier.Removals;
+            return (hasOnlyGrown ? CountUnmoved(earlier) : 0, 0);
+        }
+
         var (first, last) = _later.SharedWith(earlier._later);
         return (FoldedCount + first, last);
     }
@@ -50,12 +54,15 @@ public sealed partial class History<TState>
     internal List<FoldedRange<TState>> DivideUpTo(Checkpoint<TState> end, int recent)
     {
         List<FoldedRange<TState>> ranges = [.. _folded?.Ranges ?? []];
-        var (locals, longest, position) = (FindLocalActions(), FoldedRanges.LongestFor(recent), FoldedCount);
+        var locals = FindLocalActions();
+        var longest = FoldedRanges.LongestFor(recent);
+        var start = FoldedCount;
         var checkpoints = _laterCheckpoints.Select(checkpoint => checkpoint with { Position = FoldedCount + checkpoint.Position });
         foreach (var (next, state) in checkpoints.Where(checkpoint => checkpoint.Position < end.Position).Append(end))
         {
-            while (next - position > longest) EndRangeAt(position += longest, state: null);
-            EndRangeAt(position = next, new EarlierState<TState>(state));
+            for (var position = start + longest; position < next; position += longest) EndRangeAt(position, state: null);
+            EndRangeAt(next, new EarlierState<TState>(state));
+            start = next;
         }
 
         return FoldedRanges.Thin(ranges, Count - locals.Count, recent);
@@ -63,11 +70,15 @@ public sealed partial class History<TState>
         void EndRangeAt(int position, EarlierState<TState>? state)
         {
             var found = locals.BinarySearch(position);
-            var count = position - (found < 0 ? ~found : found);
-            if (count == (ranges is [.., var last] ? last.End : 0)) return;
-            while (EntryAt(position - 1).Sequence == 0) position--;
-            ranges.Add(new FoldedRange<TState>(count, StampOf(in EntryAt(position - 1)), state));
+            var localsBefore = found < 0 ? ~found : found;
+            var stored = position - localsBefore;
+            var storedBefore = ranges is [.., var last] ? last.End : 0;
+            if (stored == storedBefore) return;
+            while (IsLocal(position - 1)) position--;
+            ranges.Add(new FoldedRange<TState>(stored, StampOf(in EntryAt(position - 1)), state));
         }
+
+        bool IsLocal(int index) => EntryAt(index).Sequence == 0;
     }
 
     /// <summary>
@@ -79,8 +90,11 @@ public sealed partial class History<TState>
         var (low, high) = (0, Math.Min(Count, earlier.Count));
         for (var step = 1; low < high; step = Math.Min(step, high) * 2)
         {
-            var index = low == 0 ? Math.Max(0, high - step) : (low + high) >> 1;
-            if (StampOf(in EntryAt(index)) == earlier.StampOf(in earlier.EntryAt(index))) low = index + 1;
+            // Go back in growing steps until one update is unmoved, and then bisect.
+            var hasFoundUnmoved = low > 0;
+            var index = hasFoundUnmoved ? (low + high) >> 1 : Math.Max(0, high - step);
+            var isUnmoved = StampOf(in EntryAt(index)) == earlier.StampOf(in earlier.EntryAt(index));
+            if (isUnmoved) low = index + 1;
             else high = index;
         }
 
@@ -114,9 +128,13 @@ public sealed partial class History<TState>
     private LogView ReadRange(int range)
     {
         var slots = _decoded ??= new DecodedRange?[IsUnloading ? RangesKeptWhenUnloading : _folded!.Ranges.Length];
-        if (slots[range % slots.Length] is { } kept && kept.Index == range) return kept.View;
+        var slot = range % slots.Length;
+        if (slots[slot] is { } kept && kept.Index == range) return kept.View;
+
         var log = _folded!.Decode(range);
-        return (slots[range % slots.Length] = new DecodedRange(range, log, log.View())).View;
+        var decoded = new DecodedRange(range, log, log.View());
+        slots[slot] = decoded;
+        return decoded.View;
     }
 
     // The folded log refers to Log only weakly. This reference lets other histories share it.

@@ -209,8 +209,11 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
         return StateAfter(end);
     }
 
-    /// <summary>The logical time of the last folded update, or 0 if there is none; and the updates after it.</summary>
-    internal (ulong Time, LogView Entries) AfterSavedState => (_folded is { Count: > 0 } folded ? folded.Last.Time : 0, _later);
+    /// <summary>The logical time of the last folded update; 0 if none is folded.</summary>
+    internal ulong FoldedUntil => _folded is { Count: > 0 } folded ? folded.Last.Time : 0;
+
+    /// <summary>The updates after the folded ones. They are in memory.</summary>
+    internal LogView Loaded => _later;
 
     /// <summary>
     /// How many updates stand at or before a stamp. Reads old updates from the storage only if the stamp is among them. With an authority,

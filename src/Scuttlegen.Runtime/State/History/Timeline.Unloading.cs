@@ -12,7 +12,9 @@ internal sealed partial class Timeline<TState>
     public int LoadedCount => _log.LaterCount;
 
     /// <summary>Whether <see cref="Unload"/> may be called. Updates may be staged, but no other change may be due or running.</summary>
-    public bool CanUnload => Rewriting is null && _start is null && _shortened.Count == 0 && !_hasNewKeys && !_mustReplayAll && MayFold;
+    public bool CanUnload => Rewriting is null && !IsRewriteDue && MayFold;
+
+    private bool IsRewriteDue => _start is not null || _shortened.Count > 0 || _hasNewKeys || _mustReplayAll;
 
     private bool IsUnloading { get; set; }
 
@@ -49,13 +51,16 @@ internal sealed partial class Timeline<TState>
     /// <summary>Counts the loaded updates before the first local action, update that is not durable, or place of a staged update.</summary>
     private int CountStable((int Source, ulong Durable) own)
     {
-        var (count, firstStaged) = (0, _staged.Count == 0 ? ulong.MaxValue : _staged.Min(static entry => entry.Time));
+        var firstStaged = _staged.Count == 0 ? ulong.MaxValue : _staged.Min(static entry => entry.Time);
+        var count = 0;
         foreach (var stretch in _log.View().Stretches)
         {
             foreach (ref readonly var entry in stretch.Span)
             {
-                var isUnstored = entry.Sequence == 0 || (entry.Source == own.Source && entry.Sequence > own.Durable);
-                if (isUnstored || entry.Time >= firstStaged) return count;
+                var isLocal = entry.Sequence == 0;
+                var mayBeTakenBack = entry.Source == own.Source && entry.Sequence > own.Durable;
+                var mayMove = entry.Time >= firstStaged;
+                if (isLocal || mayBeTakenBack || mayMove) return count;
                 count++;
             }
         }
@@ -87,7 +92,8 @@ internal sealed partial class Timeline<TState>
         var usable = _saved is { HasState: true } && Fits(_saved) ? _saved : null;
         var feeds = _feeds.Describe();
         var (all, saved) = (SizeOf(feeds), SizeOf(usable?.Feeds ?? []));
-        if (_hasDeferredReissue || !Limits.AreReachedBy(all.Updates - saved.Updates, all.Bytes - saved.Bytes)) return null;
+        var hasManyUnsaved = Limits.AreReachedBy(all.Updates - saved.Updates, all.Bytes - saved.Bytes);
+        if (_hasDeferredReissue || !hasManyUnsaved) return null;
 
         var whole = new SavedState<TState>(default!, SavedState<TState>.LastOf(feeds), feeds, Reported: [], CutHash, (int)all.Updates)
         {
