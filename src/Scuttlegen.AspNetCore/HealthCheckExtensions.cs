@@ -36,6 +36,8 @@ public static class HealthCheckExtensions
         ArgumentOutOfRangeException.ThrowIfNegative(options.MinPeers);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(options.StoringTimeout, TimeSpan.Zero);
         if (options.SyncTimeout is { } syncTimeout) ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(syncTimeout, TimeSpan.Zero);
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.ArchiveGracePeriod, TimeSpan.Zero);
+        if (options.RestoreTimeout is { } restoreTimeout) ArgumentOutOfRangeException.ThrowIfLessThan(restoreTimeout, TimeSpan.Zero);
         return builder.Add(new HealthCheckRegistration(
             name ?? typeof(TStore).Name,
             services => new StoreHealthCheck(services, typeof(TStore), serviceKey, options),

@@ -31,6 +31,18 @@ public sealed record StoreCheckOptions
     /// </summary>
     public bool RequiresFirstSync { get; init; }
 
+    /// <summary>
+    /// How long a copy or a restored backup is unhealthy while it has not caught up (<see cref="Sync.StoreSync.TimeSinceRestore"/>).
+    /// After that, it is degraded until it has. Default <see langword="null"/>: the check ignores restores. At least 0.
+    /// </summary>
+    public TimeSpan? RestoreTimeout { get; init; }
+
+    /// <summary>
+    /// How long the archive may be unreachable before the store is degraded. A cluster of NATS needs some seconds to elect a leader.
+    /// Default 0. At least 0.
+    /// </summary>
+    public TimeSpan ArchiveGracePeriod { get; init; }
+
     /// <summary>Whether the store is unhealthy while its role does not let it write. Default <see langword="false"/>.</summary>
     public bool RequiresWriteAccess { get; init; }
 }

@@ -39,6 +39,9 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
         }
 
         var health = store.Health;
+        var isBriefOutage = health.ArchiveFailure?.Problem == ArchiveProblem.Unreachable
+            && health.ArchiveFailingFor < options.ArchiveGracePeriod;
+        if (isBriefOutage) health = health with { ArchiveFailure = null };
         var problems = FindByOptions(store, health)
             .Concat(health.Problems.Select(static problem => (problem.Severity, problem.Message)))
             .Where(static problem => problem.Severity > ProblemSeverity.Notice)
@@ -67,6 +70,12 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
     {
         if (options.RequiresFirstSync && store.Sync.Status is { HasSynced: false } first)
             yield return (ProblemSeverity.Unhealthy, $"The store has never synced. {first.Detail}");
+        if (options.RestoreTimeout is { } longest && store.Sync.TimeSinceRestore is { } waited)
+        {
+            var severity = waited < longest ? ProblemSeverity.Unhealthy : ProblemSeverity.Degraded;
+            yield return (severity, $"The storage is a copy or a restored backup, and has not caught up. {store.Sync.Status.Detail}");
+        }
+
         if (options.RequiresWriteAccess && !store.Sync.MayWrite)
             yield return (ProblemSeverity.Unhealthy, $"This peer may not write. Let an owner grant {store.Source.Peer} the role Writer.");
         if (options.SyncTimeout is { } timeout && store.Sync.TimeSinceSync is var age && age > timeout)

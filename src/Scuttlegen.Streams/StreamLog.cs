@@ -59,6 +59,9 @@ internal static partial class StreamLog
         2021, LogLevel.Warning, "The room '{Room}' is deleted or lost, but has unsent work. Set SaveUnsentWork, or call ForgetAsync.")]
     public static partial void RoomKept(this ILogger logger, string room);
 
+    [LoggerMessage(2023, LogLevel.Warning, "The room '{Room}' is new to this device, so it opens only when the host answers. {Reason}")]
+    public static partial void FirstOpeningWaits(this ILogger logger, string room, string reason);
+
     [LoggerMessage(2022, LogLevel.Warning, "Another tab has asked this one to close rooms, and that has failed.")]
     public static partial void TabNotClosed(this ILogger logger, Exception exception);
 }

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Scuttlegen.AspNetCore.Tests;
 
-/// <summary>The example "A page without Blazor" of docs/how-to/run-a-server.md.</summary>
+/// <summary>The example "Server-sent events" of docs/how-to/web-api.md.</summary>
 public sealed class PlainPageTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

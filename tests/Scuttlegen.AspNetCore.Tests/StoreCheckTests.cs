@@ -168,7 +168,7 @@ public sealed class StoreCheckTests
     [Fact]
     public async Task An_archive_that_does_not_work_degrades_the_store()
     {
-        await using var services = Register(null, static o => o.AllowUnsigned().UseTransport(new FullArchive()));
+        await using var services = Register(null, static o => o.AllowUnsigned().UseTransport(new FailingArchive(ArchiveProblem.Full)));
         await services.OpenStoresAsync(Cancel);
         await Eventually.Holds(() => services.GetRequiredService<NotesStore>().Health.ArchiveFailure is not null);
         await ExpectAsync(services, HealthStatus.Degraded, "The archive is full");
@@ -197,11 +197,11 @@ public sealed class StoreCheckTests
     }
 
     /// <summary>A transport whose archive refuses every call.</summary>
-    private sealed class FullArchive : ITransport, IArchiveTransport, IArchive
+    internal sealed class FailingArchive(ArchiveProblem problem) : ITransport, IArchiveTransport, IArchive
     {
         private readonly InMemoryTransport _inner = new InMemoryNetwork().Connect();
 
-        private static ArchiveException Full => new(ArchiveProblem.Full, "The archive is full.");
+        private ArchiveException Failure => new(problem, $"The archive is {problem.ToString().ToLowerInvariant()}.");
 
         public ValueTask<ITransportLink> JoinAsync(
             StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken = default) =>
@@ -211,28 +211,28 @@ public sealed class StoreCheckTests
 
         public ValueTask DisposeAsync() => _inner.DisposeAsync();
 
-        public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken) => throw Full;
+        public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken) => throw Failure;
 
         public ValueTask<ArchiveEntryInfo?> FindAsync(ArchiveEntryInfo feed, ulong sequence, CancellationToken cancellationToken) =>
-            throw Full;
+            throw Failure;
 
-        public IAsyncEnumerable<ArchiveEntry> ReadAsync(ulong first, CancellationToken cancellationToken) => throw Full;
+        public IAsyncEnumerable<ArchiveEntry> ReadAsync(ulong first, CancellationToken cancellationToken) => throw Failure;
 
-        public ValueTask<ulong> AppendAsync(ArchiveEntry entry, CancellationToken cancellationToken) => throw Full;
+        public ValueTask<ulong> AppendAsync(ArchiveEntry entry, CancellationToken cancellationToken) => throw Failure;
 
-        public ValueTask<IReadOnlyList<ArchiveEntryInfo>> ListAsync(CancellationToken cancellationToken) => throw Full;
+        public ValueTask<IReadOnlyList<ArchiveEntryInfo>> ListAsync(CancellationToken cancellationToken) => throw Failure;
 
-        public ValueTask RemoveAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken) => throw Full;
+        public ValueTask RemoveAsync(IReadOnlyList<ulong> positions, CancellationToken cancellationToken) => throw Failure;
 
-        public ValueTask<ReadOnlyMemory<byte>> ReadSnapshotAsync(CancellationToken cancellationToken) => throw Full;
+        public ValueTask<ReadOnlyMemory<byte>> ReadSnapshotAsync(CancellationToken cancellationToken) => throw Failure;
 
         public ValueTask<bool> WriteCutAsync(
             ReadOnlyMemory<byte> cut,
             ReadOnlyMemory<byte> snapshot,
             IReadOnlyDictionary<Source, ulong> covered,
-            CancellationToken cancellationToken) => throw Full;
+            CancellationToken cancellationToken) => throw Failure;
 
-        public ValueTask EndRemovalAsync(CancellationToken cancellationToken) => throw Full;
+        public ValueTask EndRemovalAsync(CancellationToken cancellationToken) => throw Failure;
     }
 
     /// <summary>A disk that writes for as long as the test wants.</summary>

@@ -8,8 +8,8 @@ public sealed class ModuleOrderTests : IDisposable
     private const string Common = "GossipProtocol PeerRulesWatch SnapshotTransfer StateHashes DivergenceTracer CutChoice";
     private const string OfAuthority = $"ConfirmationsOnly {Common} Confirmer Authority Conditions Farewell";
     private const string Status = "RefusedFeeds Contact SyncTracker SideWriter PresenceModule";
-    private const string PlainEnd = $"DownloadSaver HeldMarks RefusalSearch UnheldUpdates CutReview {Status}";
-    private const string AuthorityEnd = $"StateConsent DownloadSaver AwaitedVerdicts ReasonClient AuthorityProof ReasonServer {Status}";
+    private const string PlainEnd = $"DownloadSaver HeldMarks RefusalSearch UnheldUpdates CutReview SameKeyNotice {Status}";
+    private const string AuthorityEnd = $"StateConsent DownloadSaver AwaitedVerdicts ReasonClient AuthorityProof ReasonServer";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
     private readonly Func<StoreOptions, StoreOptions> _join = new Room().Join(Room.Server);
@@ -46,7 +46,7 @@ public sealed class ModuleOrderTests : IDisposable
     public async Task An_authority()
     {
         await using var store = await TheatreStore.OpenAsync(o => _join(o).UseSqlite(File), Cancel);
-        Assert.Equal($"{OfAuthority} StateSaver Probation LayoutWatch WaitSaver {AuthorityEnd}", List(store));
+        Assert.Equal($"{OfAuthority} StateSaver Probation LayoutWatch WaitSaver {AuthorityEnd} SameKeyNotice {Status}", List(store));
     }
 
     [Fact]
@@ -55,7 +55,8 @@ public sealed class ModuleOrderTests : IDisposable
         var hosting = new StoreHosting<Theatre>(static _ => { }) { Checkpoints = new() };
         await using var store = await TheatreStore.OpenAsync(o => _join(o).UseSqlite(File) with { Hosting = hosting }, Cancel);
         Assert.Equal(
-            $"{OfAuthority} CheckpointMaker PageServer StateSaver Probation LayoutWatch WaitSaver PatchSaver {AuthorityEnd}", List(store));
+            $"{OfAuthority} CheckpointMaker PageServer StateSaver Probation LayoutWatch WaitSaver PatchSaver {AuthorityEnd} {Status}",
+            List(store));
     }
 
     private static string List(Store<Theatre> store) => store.Driver.Access.Read(static replica =>

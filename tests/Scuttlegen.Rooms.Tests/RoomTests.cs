@@ -163,6 +163,41 @@ public sealed class RoomTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task The_first_opening_with_a_wrong_path_logs_why_it_waits()
+    {
+        await _company.StartAsync("harbour");
+        using var log = new Scuttlegen.Tests.LogRecorder();
+        await using var device = new RoomSet<SiteStore>(
+            SiteStore.OpenAsync,
+            $"http://127.0.0.1:{_company.Port}/wrong",
+            (room, options) => _company.OptionsOf("ann", room, options) with { LoggerFactory = log });
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(Soon);
+        var opening = device.OpenAsync("harbour", stop.Token);
+
+        await Scuttlegen.Tests.Eventually.Holds(() => log.Warnings.Any(NamesRoomAndStatus), () => string.Join('\n', log.Warnings));
+        await stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => opening);
+
+        static bool NamesRoomAndStatus(string text) =>
+            text.Contains("'harbour' is new", StringComparison.Ordinal) && text.Contains("404", StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_an_authority_only_one_of_several_concurrent_requests_succeeds()
+    {
+        _company.HasAuthority = false;
+        await _company.StartAsync("harbour");
+        for (var round = 0; round < 50; round++)
+        {
+            var text = $"finding {round}";
+            Assert.Null(await _company.Host.DispatchAsync("harbour", new Found(text), Soon));
+            var refusals = await Task.WhenAll(Enumerable.Range(1, 8)
+                .Select(number => Task.Run(() => _company.Host.DispatchAsync("harbour", new Numbered(text, number), Soon))));
+            Assert.Single(refusals, static refusal => refusal is null);
+        }
+    }
+
+    [Fact]
     public async Task Rooms_work_without_an_authority()
     {
         _company.HasAuthority = false;

@@ -112,6 +112,9 @@ public class DeliveryTests
         var (ofA, ofB) = await Peer.ConnectAsync(a, b);
         await a.BroadcastAsync("12345");
         await b.HearsAsync("12345");
+
+        // A frame counts once its receiver has returned.
+        await Eventually.Holds(() => ofA.GetStatistics().FramesSent > 0 && ofB.GetStatistics().FramesReceived > 0);
         await Eventually.Holds(() => ofA.GetStatistics().BytesSent == ofB.GetStatistics().BytesReceived && ofA.GetStatistics().BytesQueued == 0);
         var (sent, received) = (ofA.GetStatistics(), ofB.GetStatistics());
         Assert.Equal((1, 0, 0), (sent.FramesSent, sent.FramesReceived, sent.FramesDropped));

@@ -99,8 +99,10 @@ internal static class Server
         BookingStore store, [FromForm] string room, [FromForm] DateOnly day, [FromForm] int hour, [FromForm] string title)
     {
         var action = new RoomBooked(Guid.NewGuid(), room, day, hour, title);
-        if (!store.CanDispatch(action, out var cause)) return Results.BadRequest(cause.Message);
-        await store.DispatchAsync(action);
-        return Results.Redirect("/");
+
+        // A late update of another peer can still take the slot.
+        return await store.TryDispatchAsync(action) is { } refusal
+            ? Results.Problem(refusal.Message, statusCode: StatusCodes.Status400BadRequest)
+            : Results.Redirect("/");
     }
 }

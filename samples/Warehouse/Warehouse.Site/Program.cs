@@ -30,12 +30,12 @@ app.MapHealthChecks("/alive", new() { Predicate = check => check.Name == "alive"
 
 // Add authorization before you open these to others.
 app.MapGet("/stock", (StockStore store) => store.State.Describe());
-app.MapPost("/ship/{parcels}", async Task (uint parcels, StockStore store) =>
-    await store.DispatchAsync(new ParcelsShipped(parcels)));
-app.MapPost("/carrier/{name}", async Task (string name, StockStore store) =>
-    await store.DispatchAsync(new CarrierChosen(name)));
-app.MapPost("/hold/{lot}", async Task (string lot, StockStore store) =>
-    await store.DispatchAsync(new LotHeld(lot)));
-app.MapPost("/release/{lot}", async Task (string lot, StockStore store) =>
-    await store.DispatchAsync(new LotReleased(store.State.OnHold.Observe(lot))));
+app.MapPost("/ship/{parcels}", (uint parcels, StockStore store) => WriteAsync(store, new ParcelsShipped(parcels)));
+app.MapPost("/carrier/{name}", (string name, StockStore store) => WriteAsync(store, new CarrierChosen(name)));
+app.MapPost("/hold/{lot}", (string lot, StockStore store) => WriteAsync(store, new LotHeld(lot)));
+app.MapPost("/release/{lot}", (string lot, StockStore store) => WriteAsync(store, new LotReleased(store.State.OnHold.Observe(lot))));
 await app.RunAsync();
+
+// Answers 422 if the store refuses the action. A late update of another site can still overturn a success.
+static async Task<IResult> WriteAsync(StockStore store, IGossipAction action) =>
+    await store.TryDispatchAsync(action) is { } refusal ? Results.Problem(refusal.Message, statusCode: 422) : Results.Ok();

@@ -67,6 +67,7 @@ public sealed class CrdtJsonConverter<T> : JsonConverter<T>
     public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options)
     {
         ArgumentNullException.ThrowIfNull(writer);
+        if (Json.CrdtValueJsonConverter.TryWrite(writer, value, options)) return;
         writer.WriteStartObject();
         if (value is IJsonReadable readable)
         {

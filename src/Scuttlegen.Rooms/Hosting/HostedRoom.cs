@@ -188,9 +188,15 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     public async Task<UnappliedCause?> DispatchAsync(IGossipAction[] actions, byte[]? alias, CancellationToken cancellationToken)
     {
         FinalLog<TState>.KeepSequences();
-        if (!_log.HasAuthority && !Store.CanDispatch(actions, out var refusal)) return refusal;
+        if (!_log.HasAuthority)
+        {
+            // The first check also answers for a halted room, and spares a refused action its asynchronous signer.
+            if (!Store.CanDispatch(actions, out var refusal)) return refusal;
+            return await _log.TryDispatchAsync(actions, alias, cancellationToken).ConfigureAwait(false);
+        }
+
         var stamp = await _log.DispatchAsync(actions, alias, cancellationToken).ConfigureAwait(false);
-        return _log.HasAuthority ? await Store.Sync.WhenConfirmedAsync(stamp, cancellationToken).ConfigureAwait(false) : null;
+        return await Store.Sync.WhenConfirmedAsync(stamp, cancellationToken).ConfigureAwait(false);
     }
 
     public async Task<TState> ReadAsync(CancellationToken cancellationToken) =>

@@ -11,11 +11,18 @@ internal sealed class DelayReporter(IProgress<(SyncCause Cause, string Detail)>?
     private readonly CallbackContext _context = CallbackContext.Capture();
     private (SyncCause Cause, string Detail)? _last;
     private Task _reported = Task.CompletedTask;
+    private bool _isLogged;
+
+    /// <summary>The room, if it cannot open without the host. Its first delay is logged, unless the application listens.</summary>
+    public string? NewRoom { get; init; }
 
     public void Report(SyncCause cause, string detail)
     {
         lock (_gate)
         {
+            if (delays is null && NewRoom is not null && !_isLogged) logger.FirstOpeningWaits(NewRoom, detail);
+            _isLogged = true;
+
             // A failing host also closes connections. Its own reason says more than that.
             if (delays is null || _last == (cause, detail) || (cause == SyncCause.None && _last is (not SyncCause.None, _))) return;
             _last = (cause, detail);

@@ -180,7 +180,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         await found.LoadAsync().ConfigureAwait(false);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
         var isNew = found.Record is null;
-        var reporter = new DelayReporter(delays, _logger);
+        var reporter = new DelayReporter(delays, _logger) { NewRoom = isNew ? room : null };
         RoomLease<TStore>? lease = null;
         using var offline = CancellationTokenSource.CreateLinkedTokenSource(either.Token);
         _connection.Delayed += Report;

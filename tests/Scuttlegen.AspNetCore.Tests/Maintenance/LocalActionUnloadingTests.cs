@@ -58,7 +58,7 @@ public sealed class LocalActionUnloadingTests : IDisposable
             }
 
             var history = store.History;
-            Assert.InRange(history.Count - history.AfterSavedState.Entries.Count, 1, FirstPointed);
+            Assert.InRange(history.Count - history.Loaded.Count, 1, FirstPointed);
             Assert.Equal(new Walk(Steps, new((Steps - FirstPointed) / 2)), history.WithStates().Last().State);
         }
 

@@ -88,8 +88,8 @@ public sealed class ConditionTests : SyncTest
     [Fact]
     public void Each_property_of_the_health_gives_a_problem()
     {
-        // The first one adds details to a divergence. The second one is a problem only beyond the application's limit.
-        string[] without = [nameof(StoreHealth.DivergenceCause), nameof(StoreHealth.StoringFor)];
+        // The first one adds details to a divergence. The others count only against a limit of the application.
+        string[] without = [nameof(StoreHealth.DivergenceCause), nameof(StoreHealth.StoringFor), nameof(StoreHealth.ArchiveFailingFor)];
         object[] samples =
         [
             "a reason",

@@ -59,6 +59,15 @@ public sealed class StatusTests
         Assert.Empty(ann.Sync.Status.Rejected);
     }
 
+    [Fact]
+    public async Task Tabs_that_share_a_storage_cannot_count_each_other_for_syncing()
+    {
+        var join = _room.Join(2, new TabStorage());
+        var refusal = await Assert.ThrowsAsync<ArgumentException>(
+            async () => await DriveStore.OpenAsync(options => join(options) with { SyncsWithSameKey = true }, Cancel));
+        Assert.Contains("Remove SyncsWithSameKey", refusal.Message, StringComparison.Ordinal);
+    }
+
     private sealed class TabStorage : PlainStorage, ISharedStorage
     {
         public event EventHandler? Appended { add { } remove { } }

@@ -105,6 +105,10 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
         return await driver.DispatchJoinedAsync(update, cancellationToken).ConfigureAwait(false);
     }
 
+    /// <summary>Dispatches one update in a room without an authority, unless it would change nothing. Then returns the cause.</summary>
+    public Task<UnappliedCause?> TryDispatchAsync(IEnumerable<IGossipAction> actions, byte[]? alias, CancellationToken cancellationToken) =>
+        CheckedDispatch.RunAsync(driver, new ActionGroup(Kinds.Join(actions).Parts) { Tag = new(User: alias) }, cancellationToken);
+
     /// <summary>Calls a function that asks the store. Returns <see langword="null"/> if a reducer keeps it locked for too long.</summary>
     public T? TryAsk<T>(TimeSpan timeout, Func<T> ask)
         where T : class => Access.Gate.TryRead(timeout, ask);

@@ -102,6 +102,7 @@ public sealed class OpenStore<TState>
             transport = options.TransportFactory?.Invoke(options);
             var (tracker, presenceModule) = features.AtStart(transport);
             await tracker.LoadAsync(self, copied, cancellationToken).ConfigureAwait(false);
+            if (reason is not null) tracker.NoteRestore();
 
             // Loops, timers and the transport outlive this call, so they must not inherit the caller's ambient values.
             return await CleanContext.RunAsync(StartAsync).ConfigureAwait(false);
@@ -154,7 +155,7 @@ public sealed class OpenStore<TState>
     }
 
     /// <summary>Disposes of a part of a store that could not be opened. Never throws: the caller has to learn why opening failed.</summary>
-    private static Task ReleaseAsync(object? part, ILogger logger) => ClosingStep.RunAsync(
+    private static Task<bool> ReleaseAsync(object? part, ILogger logger) => ClosingStep.RunAsync(
         () =>
         {
             if (part is IAsyncDisposable asynchronous) return asynchronous.DisposeAsync();

@@ -30,6 +30,8 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
     {
         if (replica.Context.Options.Backups is not null && storage is not IBackupSource)
             throw new ArgumentException("Backups is set, but this storage cannot be backed up. Use UseSqlite with a file for each store.");
+        if (replica.Context.Options.SyncsWithSameKey && storage is ISharedStorage)
+            throw new ArgumentException("Remove SyncsWithSameKey: the tabs that share this storage hold no further copy of its updates.");
         if (replica.Table.BuildError is { } error) logger.BuiltDespiteError(error);
         if (hosting is not null && storage is IBatchLookup lookup) Modules.Add(hosting.CreateModules(replica, lookup, logger));
         Saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryCreate(replica, storage, logger);

@@ -72,6 +72,9 @@ public sealed record StoreHealth
     /// <summary>Why the transport's archive does not work; <see langword="null"/> if it does, or if there is none.</summary>
     public ArchiveFailed? ArchiveFailure { get; init; }
 
+    /// <summary>How long the current <see cref="ArchiveFailure"/> has lasted; zero while the archive works.</summary>
+    public TimeSpan ArchiveFailingFor { get; init; }
+
     /// <summary>
     /// How long the storage has been writing the newest updates; zero if it writes none. If this time keeps growing, the disk hangs.
     /// </summary>

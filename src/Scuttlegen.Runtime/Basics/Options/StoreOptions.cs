@@ -203,6 +203,12 @@ public sealed record StoreOptions
     public bool SyncRequiresArchive { get; init; }
 
     /// <summary>
+    /// Whether peers with this peer's own key count for the sync status. Set it if several instances of a service have one key and a
+    /// storage each. It is refused with a storage that tabs share. Default <see langword="false"/>: such a peer may be on this device.
+    /// </summary>
+    public bool SyncsWithSameKey { get; init; }
+
+    /// <summary>
     /// Whether to check that reducers commute if they declare it (<see cref="ReducerAttribute.Commutes"/>). The store can apply late
     /// updates of such reducers to the newest state, without a replay of the updates that follow them. With this option it also replays,
     /// and raises <see cref="CommutationBroken"/> if the two states differ. This is slow, so use it for tests and debugging. Default

@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using System.ComponentModel;
+using System.Runtime.CompilerServices;
 
 namespace Scuttlegen.Wire;
 
@@ -31,6 +33,14 @@ public ref partial struct CborWriter
     /// <summary>Notes if a list has further members. Called by generated code.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]
     public readonly void NoteList(object items) => Check?.Further.Loss ??= CollectionLosses.OfType(items);
+
+    /// <summary>Notes if an array is the default one, and returns it. Called by generated code.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public readonly ImmutableArray<T> NoteArray<T>(ImmutableArray<T> items, [CallerArgumentExpression(nameof(items))] string member = "")
+    {
+        if (items.IsDefault) Check?.DefaultArray ??= member[(member.IndexOf('.', StringComparison.Ordinal) + 1)..];
+        return items;
+    }
 
     /// <summary>Notes if a set has further members, or a comparer of its own. Called by generated code.</summary>
     [EditorBrowsable(EditorBrowsableState.Never)]

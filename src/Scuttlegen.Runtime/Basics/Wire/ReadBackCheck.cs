@@ -19,6 +19,9 @@ internal sealed class ReadBackCheck
     /// <summary>Names the lost data and the way out; <see langword="null"/> if no loss is known.</summary>
     public string? Loss { get; set; }
 
+    /// <summary>The first member that holds a default <c>ImmutableArray</c>, if any.</summary>
+    public string? DefaultArray { get; set; }
+
     /// <summary>It is created on demand, so trimming removes the comparison from an application that has no such values.</summary>
     public ShownValues Shown => _shown ??= new(needsOtherFields: _isFurther);
 
@@ -42,6 +45,7 @@ internal sealed class ReadBackCheck
     public void Clear()
     {
         (Loss, _hasLazy) = (null, false);
+        DefaultArray = null;
         _unverified.Clear();
         _shown = null;
         Further.Loss = null;

@@ -23,6 +23,9 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
         set => _check.IsTrial = value;
     }
 
+    /// <summary>Gets the default arrays of new actions; <see langword="null"/> to ignore them.</summary>
+    public DefaultArrays? DefaultArrays { get; init; }
+
     /// <summary>Encodes several new actions as one payload.</summary>
     /// <param name="group">The actions.</param>
     /// <param name="sign">Signs one of the actions, if its kind has a signer. Returns the action to encode.</param>
@@ -37,6 +40,7 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     public ReadOnlySpan<byte> EncodeNew(int kind, object action, List<ValueNotSerialized> losses)
     {
         var payload = Encode(kind, action);
+        if (_check.DefaultArray is { } member) DefaultArrays?.Note(table.Kinds[kind], member);
         var loss = _check.Loss ?? (_check.NeedsCopy ? CompareWithCopy(kind, payload, static notes => notes) : null);
         var refuses = loss is null ? table.RefusesMistakes : table.RefusesLosses;
         loss ??= _check.Further.Loss ?? (_check.NeedsFurtherCopy ? CompareWithCopy(kind, payload, static notes => notes.Further) : null);

@@ -14,7 +14,7 @@ namespace Scuttlegen;
 internal sealed class OwnActions<TState>(
     ReplayTable<TState> table, StoreId store, OwnFeed own, Timeline<TState> timeline, PlainTextGuard<TState> plainText, TurnOutput output)
 {
-    private readonly ActionEncoder<TState> _encoder = new(table);
+    private readonly ActionEncoder<TState> _encoder = new(table) { DefaultArrays = new() };
     private readonly ImmutableArray<KindHooks> _hooks = table.Hooks;
     private readonly LossReports _losses = new(output.Raise);
     private readonly ReducerThrewHandler _refuse = (in entry, exception) =>
@@ -25,6 +25,8 @@ internal sealed class OwnActions<TState>(
 
     /// <summary>The role that recent attempts to write have lacked, if any.</summary>
     public AccessRole LackedRole { get; private set; }
+
+    public DefaultArrays DefaultArrays => _encoder.DefaultArrays!;
 
     /// <summary>Reduces an action and logs it. An action of a local kind is only reduced: it is neither stored nor sent.</summary>
     /// <exception cref="ActionRefusedException">
@@ -46,6 +48,7 @@ internal sealed class OwnActions<TState>(
 
         Unwrap(ref kind, ref action);
         _encoder.IsTrial = false;
+        DefaultArrays.BeginUpdate(refuses: false);
         var entry = ToEntry(kind, action, wallClock, out var payload);
 
         // An entry without a sequence belongs to a local action.
@@ -91,6 +94,7 @@ internal sealed class OwnActions<TState>(
     {
         // A reader may ask in order to disable a button. But a service without any role asks, and then turns its client away.
         if (table.RefusesMistakes) NoteAttempt(kind, action, AccessRole.Reader);
+        DefaultArrays.BeginUpdate(refuses: action is ActionGroup { RefusesDefaultArrays: true });
         Unwrap(ref kind, ref action);
         var name = table.NameOf(kind);
         if (timeline.Halt is { } reason) return new UnappliedCause(UnappliedReason.Halted, name, Detail: UnappliedCause.Describe(reason));

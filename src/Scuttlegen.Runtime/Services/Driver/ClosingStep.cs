@@ -6,17 +6,20 @@ namespace Scuttlegen;
 internal static class ClosingStep
 {
     /// <summary>Runs a step, and waits for it until <paramref name="timeout"/> is cancelled.</summary>
-    public static async Task RunAsync(Func<ValueTask> step, ILogger logger, CancellationToken timeout)
+    /// <returns>Whether the step has succeeded.</returns>
+    public static async Task<bool> RunAsync(Func<ValueTask> step, ILogger logger, CancellationToken timeout)
     {
         try
         {
             await step().AsTask().WaitAsync(timeout).ConfigureAwait(false);
+            return true;
         }
         catch (Exception exception)
         {
             // Updates that are not stored by now are lost. Stored updates can still reach other peers after the next opening.
             var isLate = exception is OperationCanceledException && timeout.IsCancellationRequested;
             logger.ClosingFailed(isLate ? $"A step did not end within {nameof(StoreOptions.CloseTimeout)}." : exception.Message);
+            return false;
         }
     }
 }

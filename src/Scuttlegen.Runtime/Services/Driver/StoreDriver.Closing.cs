@@ -13,6 +13,7 @@ internal sealed partial class StoreDriver<TState>
     private async Task CloseAsync()
     {
         ITransportLink? connecting = null;
+        var isClean = true;
         var isServing = Access.TryChange(() =>
         {
             _isClosing = true;
@@ -55,6 +56,8 @@ internal sealed partial class StoreDriver<TState>
             await AwaitAsync(_connection.LeavingFormerLinks).ConfigureAwait(false);
         }
 
+        var hasDisk = !Options.HasNoStorage;
+        if (!isClean && hasDisk && MeasureSync() is { Unsent: > 0 and var pending }) _logger.ClosedWithPending(pending);
         if (Options.OwnsTransport && _connection.Transport is { } transport)
             await ReleaseAsync(transport.DisposeAsync).ConfigureAwait(false);
         await AwaitAsync(Task.WhenAll(_finishingJobs, _jobs.WhenEndedAsync())).ConfigureAwait(false);
@@ -74,7 +77,8 @@ internal sealed partial class StoreDriver<TState>
 
         Task AwaitAsync(Task task) => StepAsync(() => new ValueTask(task));
 
-        Task StepAsync(Func<ValueTask> step) => ClosingStep.RunAsync(step, _logger, _abandoned.Token);
+        async Task StepAsync(Func<ValueTask> step) =>
+            isClean &= await ClosingStep.RunAsync(step, _logger, _abandoned.Token).ConfigureAwait(false);
 
         Task ReleaseAsync(Func<ValueTask> dispose) => ClosingStep.RunAsync(dispose, _logger, CancellationToken.None);
     }

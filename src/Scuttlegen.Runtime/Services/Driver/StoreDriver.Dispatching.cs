@@ -121,7 +121,8 @@ internal sealed partial class StoreDriver<TState>
         try
         {
             _replica.WatchesRefusals = ReportsRefusals;
-            var stamp = _replica.Dispatch(kind, action, wallClock);
+            var stamp = _replica.Dispatch(kind, action, wallClock, out var warning);
+            if (warning is not null) _logger.DefaultArrayStored(warning);
             Publish();
             Access.NoteDispatch();
             return stamp;

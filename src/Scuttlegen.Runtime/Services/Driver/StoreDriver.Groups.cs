@@ -5,6 +5,8 @@ internal sealed partial class StoreDriver<TState>
 {
     private readonly ActionKinds<TState> _kinds;
 
+    public ActionKinds<TState> Kinds => _kinds;
+
     public Stamp Dispatch(IEnumerable<IGossipAction> actions) => Dispatch(ActionGroup.KindIndex, JoinSynchronous(actions));
 
     public Stamp Dispatch(Func<TState, IEnumerable<IGossipAction>> prepare) =>
@@ -46,6 +48,6 @@ internal sealed partial class StoreDriver<TState>
             parts[i] = parts[i] with { Action = (IGossipAction)signed };
         }
 
-        return new ActionGroup(parts.MoveToImmutable()) { Tag = group.Tag, Judged = group.Judged };
+        return new ActionGroup(group, parts.MoveToImmutable());
     }
 }

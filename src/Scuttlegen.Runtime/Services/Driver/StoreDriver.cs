@@ -60,6 +60,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
 
     // The problems that events have reported. GetHealth adds the others.
     private StoreHealth _health = new();
+    private long? _archiveFailingSince;
 
     // When the current turn began to store its output; null if no turn is storing.
     private long? _storingSince;
@@ -267,6 +268,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
             {
                 Fault = _fault,
                 StoringFor = _storingSince is { } since ? _time.GetElapsedTime(since) : TimeSpan.Zero,
+                ArchiveFailingFor = _archiveFailingSince is { } failed ? _time.GetElapsedTime(failed) : TimeSpan.Zero,
             };
         }
     }
@@ -335,6 +337,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
             // DispatchAsync that wait for such updates. This must happen here, because the events are removed below.
             if (happened is IncarnationChanged changed) _durableWaiters.Restamp(changed.Moved);
             _health = _health.After(happened);
+            _archiveFailingSince = _health.ArchiveFailure is null ? null : _archiveFailingSince ?? _time.GetTimestamp();
             EventLog.Write(_logger, happened);
             _notifier.Tell(happened);
         }

@@ -127,8 +127,8 @@ internal sealed class ArrivalWatch<TState> : Module
         if (history.Confirmed is null) return history.SharedWith(earlier).First;
 
         // With an authority, a saved state holds no new updates.
-        var entries = history.AfterSavedState.Entries;
-        return history.Count - entries.Count + entries.SharedWith(earlier.AfterSavedState.Entries).First;
+        var entries = history.Loaded;
+        return history.Count - entries.Count + entries.SharedWith(earlier.Loaded).First;
     }
 
     private void Report(List<Update> found)

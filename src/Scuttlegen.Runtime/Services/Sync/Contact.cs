@@ -88,7 +88,9 @@ internal sealed class Contact<TState> : Module
     /// Whether a peer is the other side. A peer with this peer's key is not: it may be another tab on this device. The same goes for all
     /// peers that are heard without a connection, because tabs without a signer have different keys.
     /// </summary>
-    public bool Counts(Source peer) => _reachesOtherDevices && _context.IsConnected && peer.Peer != _context.Self.Peer;
+    public bool Counts(Source peer) => _reachesOtherDevices && _context.IsConnected && !IsTakenForTab(peer);
+
+    public bool IsTakenForTab(Source peer) => peer.Peer == _context.Self.Peer && !_context.Options.SyncsWithSameKey;
 
     public override void HeartbeatReceived(Member member, HeartbeatMessage heartbeat, TimeSpan now)
     {

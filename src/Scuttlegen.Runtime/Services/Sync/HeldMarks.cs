@@ -22,6 +22,10 @@ internal sealed class HeldMarks : Module
     private readonly Func<Source, bool> _counts;
     private readonly List<(Feed Feed, HeldMark Mark)> _own = [];
 
+    // Where the feeds ended when the store was opened, and the sources under which it has written since.
+    private readonly Dictionary<Source, ulong> _storedEnds;
+    private readonly HashSet<Source> _written = [];
+
     // This peer's last hashes. Each comes with the ends that the feeds had then, if these were beyond their marks.
     private readonly Queue<(ulong Digest, (int Index, ulong Sequence)[] Ends)> _digests = [];
     private ulong? _lastDigest;
@@ -40,6 +44,7 @@ internal sealed class HeldMarks : Module
     {
         (_feeds, _self, _counts) = (feeds, self, counts);
         gossip.Answering += NotePull;
+        _storedEnds = Own.ToDictionary(static own => own.Feed.Source, static own => own.Feed.LastSequence);
     }
 
     /// <summary>Goes up whenever a mark changes.</summary>
@@ -69,6 +74,20 @@ internal sealed class HeldMarks : Module
             // If the log has lost its end, new updates get the lost sequences. These must not count as held.
             var feed = _own[i].Feed;
             foreach (var mark in stored[feed.Source]) _own[i] = (feed, mark with { Sequence = Math.Min(mark.Sequence, feed.LastSequence) });
+        }
+    }
+
+    /// <summary>Marks the updates that other instances with this key have sent. Their authors hold them.</summary>
+    /// <param name="self">The source under which this peer writes.</param>
+    public void NoteReceived(Source self)
+    {
+        for (var i = 0; i < Own.Count; i++)
+        {
+            var (feed, mark) = _own[i];
+            if (feed.Source == self) _written.Add(self);
+            if (_written.Contains(feed.Source)) continue;
+            var hasGrown = feed.LastSequence > _storedEnds.GetValueOrDefault(feed.Source);
+            if (hasGrown && feed.LastSequence > mark.Sequence) Set(i, _self, feed.LastSequence);
         }
     }
 
@@ -118,9 +137,10 @@ internal sealed class HeldMarks : Module
             if (sequence <= feed.LastSequence && feed.TryGetHashAt(sequence, out var own) && own.Prefix == hash)
                 Set(index, holder, sequence);
         }
-        else if (sequence < mark.Sequence && holder == mark.Holder)
+        else if (sequence < mark.Sequence && holder == mark.Holder && holder != _self)
         {
-            // The holder has lost updates: perhaps it was restored from a backup. That any other peer lacks them means nothing.
+            // The holder has lost updates: perhaps it was restored from a backup. That any other peer lacks them means nothing, and
+            // this peer's key may belong to several.
             Set(index, holder, sequence);
             _digests.Clear();
             (_lastDigest, _unmatched) = (null, null);

@@ -18,6 +18,12 @@ public abstract class StoreSync
     /// </summary>
     public abstract TimeSpan TimeSinceSync { get; }
 
+    /// <summary>
+    /// The time since the storage was found to be a copy or a restored backup; <see langword="null"/> if it is neither, or if the store
+    /// has caught up since. Until then, its state may be older than one that it has shown before. It survives a restart.
+    /// </summary>
+    public abstract TimeSpan? TimeSinceRestore { get; }
+
     /// <summary>Whether this peer's role lets it write; always if the state has no <see cref="AccessControl"/>.</summary>
     public abstract bool MayWrite { get; }
 

@@ -37,6 +37,8 @@ internal sealed class StoreSync<TState> : StoreSync
 
     public override TimeSpan TimeSinceSync => _access.Read(_ => _tracker.TimeSinceSync);
 
+    public override TimeSpan? TimeSinceRestore => _access.Read(_ => _tracker.TimeSinceRestore);
+
     public override bool MayWrite => _access.Read(static replica => replica.MayWrite(replica.Self));
 
     public override long DecidedCount => _access.Read(static replica => (long)(replica.Order?.Chain.End.Position ?? 0));

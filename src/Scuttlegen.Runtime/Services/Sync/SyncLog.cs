@@ -31,6 +31,13 @@ internal static partial class SyncLog
         + "If this peer may be alone, give its transport an archive, or cancel the wait. " + WhoMeets)]
     public static partial void FirstSyncAwaited(this ILogger logger, string detail);
 
+    [LoggerMessage(
+        1139,
+        LogLevel.Warning,
+        "The peer {Source:S} has the same key as this one, so it does not count for syncing, and waits may be slow or end too early. "
+        + "Give each instance its own key, or set SyncsWithSameKey on all of them.")]
+    public static partial void SameKeyMet(this ILogger logger, Source source);
+
     [LoggerMessage(1148, LogLevel.Error, "The store has a serious problem ({Problem}): {Detail}")]
     public static partial void SeriousProblemBegan(this ILogger logger, string problem, string detail);
 

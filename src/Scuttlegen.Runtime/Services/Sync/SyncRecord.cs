@@ -6,8 +6,8 @@ namespace Scuttlegen.Sync;
 /// The stored sync status of one log. It is stored under the log's source, because the tabs of a browser share the side store.
 /// </summary>
 /// <remarks>
-/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync, unsent after]</c>. Releases up to
-/// 0.5.0 leave out the last two fields, which may be null. Later versions may append fields.
+/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync, unsent after, restored at]</c>.
+/// The last three fields may be null or left out. Later versions may append fields.
 /// </remarks>
 /// <param name="HasSynced">Whether the store was up to date once.</param>
 /// <param name="LastContact">When the other side last answered.</param>
@@ -28,6 +28,17 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
     /// <inheritdoc cref="OwnFeed.UnsentAfter"/>
     public ulong? UnsentAfter { get; init; }
 
+    /// <inheritdoc cref="SyncAges.RestoredAt"/>
+    public DateTimeOffset? RestoredAt { get; init; }
+
+    private int AddedFields => this switch
+    {
+        { RestoredAt: not null } => 3,
+        { UnsentAfter: not null } => 2,
+        { LastSync: not null } => 1,
+        _ => 0,
+    };
+
     public static string KeyOf(Source source) => Prefix + source;
 
     /// <exception cref="WireFormatException">The bytes are not such a record.</exception>
@@ -44,13 +55,14 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
         {
             LastSync = added < 1 || reader.TryReadNull() ? null : reader.ReadDateTimeOffset(),
             UnsentAfter = added < 2 || reader.TryReadNull() ? null : reader.ReadUInt64(),
+            RestoredAt = added < 3 || reader.TryReadNull() ? null : reader.ReadDateTimeOffset(),
         };
     }
 
     public byte[] ToBytes()
     {
-        var writer = new CborWriter(new byte[96 + (Marks.Length * MarkBytes)]);
-        writer.WriteArrayHeader(Fields + (UnsentAfter is not null ? 2 : LastSync is not null ? 1 : 0));
+        var writer = new CborWriter(new byte[128 + (Marks.Length * MarkBytes)]);
+        writer.WriteArrayHeader(Fields + AddedFields);
         writer.WriteBoolean(HasSynced);
         if (LastContact is { } lastContact) writer.WriteDateTimeOffset(lastContact);
         else writer.WriteNull();
@@ -65,8 +77,10 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
         }
 
         if (LastSync is { } lastSync) writer.WriteDateTimeOffset(lastSync);
-        else if (UnsentAfter is not null) writer.WriteNull();
+        else if (AddedFields > 1) writer.WriteNull();
         if (UnsentAfter is { } sent) writer.WriteUInt64(sent);
+        else if (AddedFields > 2) writer.WriteNull();
+        if (RestoredAt is { } restoredAt) writer.WriteDateTimeOffset(restoredAt);
         return writer.Written.ToArray();
     }
 }

@@ -36,6 +36,7 @@ internal sealed class SyncTracker<TState> : Module
 
     // What the record in the side store says, or will say soon.
     private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact, ulong? UnsentAfter) _written;
+    private DateTimeOffset? _writtenRestore;
     private TimeSpan _writtenAt;
 
     /// <summary>Creates the modules for a replica that has loaded its log.</summary>
@@ -73,6 +74,9 @@ internal sealed class SyncTracker<TState> : Module
             modules.AddRange([_marks, _refusals, unheld, review]);
         }
 
+        var mayBeTab = OperatingSystem.IsBrowser() || storage is ISharedStorage || !reachesOtherDevices;
+        if (!mayBeTab && replica.Context.Options.Hosting is null) modules.Add(new SameKeyNotice(Contact.IsTakenForTab, logger));
+
         _finder = new ConditionFinder<TState>(replica, Contact, _pending);
         _log = new ProblemLog(logger);
         _ages = new SyncAges(replica.Context.Options.TimeProvider);
@@ -101,6 +105,9 @@ internal sealed class SyncTracker<TState> : Module
     /// <inheritdoc cref="StoreSync.TimeSinceSync"/>
     public TimeSpan TimeSinceSync => IsAuthority && _replica.HasNoTransport ? TimeSpan.Zero : _ages.SinceSync;
 
+    /// <inheritdoc cref="StoreSync.TimeSinceRestore"/>
+    public TimeSpan? TimeSinceRestore => _ages.SinceRestore;
+
     /// <summary>Returns the number of pending files, and why the host refuses one.</summary>
     public Func<(int Count, string? Refusal)>? CountFiles { get; set; }
 
@@ -119,6 +126,7 @@ internal sealed class SyncTracker<TState> : Module
         get
         {
             var now = Unwritten;
+            if (_ages.RestoredAt != _writtenRestore) return TimeSpan.Zero;
             if (now == _written) return TimeSpan.MaxValue;
             if (_replica.Context.IsClosing || (now.Source, now.HasSynced) != (_written.Source, _written.HasSynced)) return TimeSpan.Zero;
             if ((now.Marks, now.Progress) != (_written.Marks, _written.Progress)) return _writtenAt + (_isActive ? ShortPause : LongPause);
@@ -156,6 +164,7 @@ internal sealed class SyncTracker<TState> : Module
         }
 
         _written = Unwritten with { Source = stored };
+        _writtenRestore = _ages.RestoredAt;
         _hasSynced |= (_replica.Order?.Shown.End.Position ?? 0) >= copied && !LacksData();
 
         // Through keepers, only the first sync has to rest on an answer.
@@ -196,6 +205,12 @@ internal sealed class SyncTracker<TState> : Module
         return [.. pending.Where(Predictions.IsSkipped).Select(static entry => (entry.Source, entry.Sequence))];
     }
 
+    /// <summary>Notes that the storage is a copy or a restored backup, so that its last sync says nothing about its state.</summary>
+    public void NoteRestore()
+    {
+        if (CanSync) _ages.BeginRestore();
+    }
+
     /// <summary>Notes that the application uses the status.</summary>
     public void Activate()
     {
@@ -231,16 +246,18 @@ internal sealed class SyncTracker<TState> : Module
     {
         // The archive may have answered before a turn had noted the connection.
         if (_archiver is { Answers: true } && !Contact.ArchiveAnswers && _replica.Context.IsConnected) NoteArchive(_archiver);
+        if (_replica.Context.Options.SyncsWithSameKey) _marks?.NoteReceived(_replica.Self);
         Update();
         Contact.AskIfNeeded();
         _log.NoteLostWrite(_replica.Parts.Timeline.LostWrite);
         if (now - _sampled.At >= SampleInterval || _replica.Context.IsClosing) Sample();
         if (now < Deadline) return;
         var former = _written.Source;
-        (_written, _writtenAt) = (Unwritten, now);
+        (_written, _writtenRestore, _writtenAt) = (Unwritten, _ages.RestoredAt, now);
         var marks = (_marks?.Own ?? []).Select(static own => own.Mark).Where(static mark => mark.Sequence > 0);
         var record = new SyncRecord(_hasSynced, Contact.LastContact, _refusals?.Progress, [.. marks.TakeLast(SyncRecord.MaxMarks)]);
-        _writer.Put(SyncRecord.KeyOf(_replica.Self), (record with { LastSync = _ages.LastSync, UnsentAfter = UnsentAfter }).ToBytes());
+        record = record with { LastSync = _ages.LastSync, UnsentAfter = UnsentAfter, RestoredAt = _ages.RestoredAt };
+        _writer.Put(SyncRecord.KeyOf(_replica.Self), record.ToBytes());
         if (former != _replica.Self) _writer.Put(SyncRecord.KeyOf(former), null);
     }
 
@@ -310,7 +327,9 @@ internal sealed class SyncTracker<TState> : Module
         var hasCaughtUp = Contact.Update();
         Contact.Proof?.Update();
         hasCaughtUp &= Contact.Proof?.WasProved != false;
-        if (!_hasSynced && (_replica.Authority is { } authority ? !authority.Pause.HoldsBack : hasCaughtUp))
+        if (_replica.Authority is { } authority) hasCaughtUp = !authority.Pause.HoldsBack;
+        if (hasCaughtUp && _ages.RestoredAt is not null && !LacksData()) _ages.EndRestore();
+        if (hasCaughtUp && !_hasSynced)
         {
             _hasSynced = !LacksData() && _replica.Conditions.LastOfServer?.Cause != SyncCause.ServerPaused;
 

@@ -24,6 +24,15 @@ public sealed class ActionGroup : IReadOnlyList<IGossipAction>
     /// <param name="facts">All slices that the actions read and write. Only needed once the group is in the log.</param>
     internal ActionGroup(ImmutableArray<GroupPart> parts, KindFacts facts = default) => (Parts, Facts) = (parts, facts);
 
+    /// <summary>Creates a group that is dispatched like another one.</summary>
+    internal ActionGroup(ActionGroup other, ImmutableArray<GroupPart> parts)
+        : this(parts)
+    {
+        Tag = other.Tag;
+        Judged = other.Judged;
+        RefusesDefaultArrays = other.RefusesDefaultArrays;
+    }
+
     /// <summary>The number of actions.</summary>
     public int Count => Parts.Length;
 
@@ -39,6 +48,9 @@ public sealed class ActionGroup : IReadOnlyList<IGossipAction>
     /// with <see langword="null"/> once the update is logged.
     /// </summary>
     internal Action<UnappliedCause?>? Judged { get; init; }
+
+    /// <summary>Whether the check for <see cref="Judged"/> refuses an action that holds a default <c>ImmutableArray</c>.</summary>
+    internal bool RefusesDefaultArrays { get; init; }
 
     /// <summary>The action with this index, in the order in which they were given to <c>Dispatch</c>.</summary>
     /// <exception cref="IndexOutOfRangeException">There is no such action.</exception>

@@ -26,6 +26,7 @@ public static class Dotnet
         var start = new ProcessStartInfo(program, arguments)
         {
             WorkingDirectory = folder,
+            RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
@@ -47,6 +48,7 @@ public static class Dotnet
         process.OutputDataReceived += Gather;
         process.ErrorDataReceived += Gather;
         process.Start();
+        process.StandardInput.Close();
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         try

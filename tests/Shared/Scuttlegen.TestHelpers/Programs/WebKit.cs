@@ -100,6 +100,10 @@ internal sealed class WebKit : IAsyncDisposable
 
                 // The optimizing compiler for WebAssembly takes most of a page's start, which lasts minutes on a busy machine.
                 ["JSC_useOMGJIT"] = "0",
+
+                // While WebKitGTK 2.50 compiles WebAssembly on another thread, about one start of .NET in fifty ends with an
+                // "Out of bounds memory access" in a random function. The page then never appears.
+                ["JSC_useConcurrentJIT"] = "0",
             },
         });
         driver.BeginOutputReadLine();

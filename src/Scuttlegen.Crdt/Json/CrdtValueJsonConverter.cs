@@ -1,0 +1,58 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Scuttlegen.Crdt.Json;
+
+/// <summary>
+/// Writes only the values of CRDTs, such as <c>["milk"]</c> for a set. Add it to the options or the JSON context of responses. Without
+/// it, JSON also has each CRDT's bytes, which reveal removed elements and members with <c>[JsonIgnore]</c>.
+/// </summary>
+/// <remarks>
+/// A value cannot be read back, so do not store this JSON. Reading still needs the full form of <see cref="CrdtJsonConverter{T}"/>.
+/// A type that is no <see cref="IJsonReadable"/>, such as a delta, throws a <see cref="NotSupportedException"/> when it is written.
+/// Writing works with Native AOT, also for generic types.
+/// </remarks>
+public sealed class CrdtValueJsonConverter : JsonConverter<IJsonReadable>
+{
+    private static readonly ConditionalWeakTable<JsonSerializerOptions, JsonSerializerOptions> ForReading = [];
+
+    /// <inheritdoc/>
+    public override bool CanConvert(Type typeToConvert) => typeof(IJsonReadable).IsAssignableFrom(typeToConvert);
+
+    /// <inheritdoc/>
+    /// <exception cref="JsonException">The JSON is not the full form.</exception>
+    public override IJsonReadable? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+    {
+        var type = ForReading.GetValue(options, WithoutThisConverter).GetTypeInfo(typeToConvert);
+        return (IJsonReadable?)JsonSerializer.Deserialize(ref reader, type);
+    }
+
+    /// <inheritdoc/>
+    public override void Write(Utf8JsonWriter writer, IJsonReadable value, JsonSerializerOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(value);
+        value.WriteJsonValue(writer, options);
+    }
+
+    /// <summary>Writes only the value if the options have this converter, even if another one has come first.</summary>
+    /// <returns>Whether the options have it.</returns>
+    /// <exception cref="NotSupportedException">They have it, and the type cannot show its value.</exception>
+    internal static bool TryWrite<T>(Utf8JsonWriter writer, T value, JsonSerializerOptions? options)
+    {
+        if (options?.Converters.Any(static converter => converter is CrdtValueJsonConverter) != true) return false;
+        var readable = value as IJsonReadable ?? throw new NotSupportedException(
+            $"A {typeof(T).Name} has no value to show, and {nameof(CrdtValueJsonConverter)} hides its bytes. "
+            + $"Leave it out of the response, or implement {nameof(IJsonReadable)} if the type is your own.");
+        readable.WriteJsonValue(writer, options);
+        return true;
+    }
+
+    private static JsonSerializerOptions WithoutThisConverter(JsonSerializerOptions options)
+    {
+        var copy = new JsonSerializerOptions(options);
+        foreach (var converter in options.Converters.OfType<CrdtValueJsonConverter>()) copy.Converters.Remove(converter);
+        copy.MakeReadOnly();
+        return copy;
+    }
+}
