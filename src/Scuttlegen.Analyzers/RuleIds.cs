@@ -20,6 +20,10 @@ internal static class RuleIds
     public const string RepeatedContext = "SCUT0046";
     public const string ReplacedTransport = "SCUT0048";
     public const string NewFinding = "SCUT0050";
+    public const string ActionValidation = "SCUT0051";
+    public const string RevealingResponse = "SCUT0052";
+    public const string UncheckedRequest = "SCUT0053";
+    public const string NoCheckLevel = "SCUT0054";
 
     public const string ClockRead = "SCUT1001";
     public const string Randomness = "SCUT1002";

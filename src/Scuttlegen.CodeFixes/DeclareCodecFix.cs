@@ -55,7 +55,7 @@ public sealed class DeclareCodecFix() : FixProvider("SCUT3001", "SCUT3019", "SCU
     {
         // Such attributes stand outside of all namespaces.
         var top = unit.Members[0].SpanStart;
-        var attribute = TypeReference.At(top, "Scuttlegen", "GossipCodecAttribute", model);
+        var attribute = TypeReference.At(top, "Scuttlegen", Attributes.Codec, model);
         var codec = TypeReference.At(top, "Scuttlegen.Wire", "TypeConverterCodec", model);
         var newLine = Layout.NewLineOf(unit);
         var lines = types.Select(type => type.ToMinimalDisplayString(model, top))

@@ -33,7 +33,8 @@ public sealed class DrawsAsFix() : FixProvider(RenamedDraws)
         var arguments = SyntaxFactory.Literal(name).ToFullString();
         if (slice is not null) arguments += $", Slice = {SyntaxFactory.Literal(slice).ToFullString()}";
         var role = method.AttributeLists.SelectMany(static list => list.Attributes)
-            .FirstOrDefault(static attribute => SimpleName(attribute.Name) is "Reducer" or "ReducerAttribute" or "Guard" or "GuardAttribute");
+            .FirstOrDefault(static attribute => SimpleName(attribute.Name) is { } name
+                && (Attributes.IsSpelled(name, Attributes.Reducer) || Attributes.IsSpelled(name, Attributes.Guard)));
 
         // Beside the attribute that makes it a reducer or guard, spelled as that is. The other part of a partial method has none.
         if (role?.Parent is AttributeListSyntax list)

@@ -71,7 +71,7 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
         context.EnableConcurrentExecution();
         context.RegisterCompilationStartAction(static start =>
         {
-            if (start.Compilation.GetTypeByMetadataName("Scuttlegen.GossipActionAttribute") is null) return;
+            if (!Attributes.AreIn(start.Compilation)) return;
 
             // Whether a reducer has a store, and a store its reducers, takes the whole compilation: once, when first asked for.
             var findings = new Lazy<Findings>(() => Findings.For(start.Compilation));

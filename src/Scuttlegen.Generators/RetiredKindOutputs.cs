@@ -27,7 +27,7 @@ internal static class RetiredKindOutputs
 
     private static IEnumerable<string> ReadReferences(Compilation compilation) =>
         from assembly in compilation.SourceModule.ReferencedAssemblySymbols
-        where !TypeNames.IsPlatform(assembly.Name)
+        where !Namespaces.IsPlatformAssembly(assembly.Name)
         from attribute in assembly.GetAttributes()
         where attribute.AttributeClass?.Name == "AssemblyMetadataAttribute"
         where attribute.ConstructorArguments is [{ Value: Key }, { Value: string }]

@@ -43,7 +43,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         context.EnableConcurrentExecution();
         context.RegisterCompilationStartAction(static start =>
         {
-            if (start.Compilation.GetTypeByMetadataName("Scuttlegen.GossipActionAttribute") is null
+            if (!Attributes.AreIn(start.Compilation)
                 || WireContract.Of(start.Options.AdditionalFiles, start.CancellationToken) is not { } contract) return;
 
             // Actions are members of actions, and lines stand for any of them: all are needed, once.

@@ -66,9 +66,9 @@ internal sealed partial class BodyReader
             holder = conversion.Operand;
         if (subject is not null and not Value.Independent)
         {
-            if (Crdts.Is(method.ContainingType) && instance is not null)
+            if (CrdtTypes.IsInLibrary(method.ContainingType) && instance is not null)
                 return Map(subject, value => CrdtJoin(call, method, value, arguments) ?? Fail(value));
-            if (CrdtTypes.IsExtension(method))
+            if (CrdtCalls.IsExtension(method))
                 return Map(subject, value => CrdtJoin(call, method, value, arguments) ?? Fail(value));
             if (Dictionaries.Is(holder?.Type) && CallOnDictionary(call, method, subject, rest, scope) is { } entry)
                 return entry;

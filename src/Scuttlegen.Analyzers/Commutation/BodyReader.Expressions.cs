@@ -164,7 +164,7 @@ internal sealed partial class BodyReader
         var (source, target) = (conversion.Operand.Type, conversion.Type);
         if (conversion.OperatorMethod is { } method && source is not null && target is not null)
         {
-            if (IsMutation(source))
+            if (CrdtTypes.IsMutation(source))
                 return value;
             if (bodies.HasSource(method))
                 return CallSource(method, [value], null, conversion.Syntax);
@@ -226,7 +226,7 @@ internal sealed partial class BodyReader
         var type = (member as IPropertySymbol)?.Type ?? (member as IFieldSymbol)?.Type;
         if (!Parts.Is(member))
         {
-            if (value is Value.Joined && member is IPropertySymbol { Name: "Value" } && IsMutation(member.ContainingType))
+            if (value is Value.Joined && member is IPropertySymbol { Name: "Value" } && CrdtTypes.IsMutation(member.ContainingType))
                 return value;
             if (member is IPropertySymbol { GetMethod: { } getter } && bodies.HasSource(getter) && HasBody(getter))
                 return CallSource(getter, [], value, site);
@@ -484,7 +484,7 @@ internal sealed partial class BodyReader
         }
 
         var whole = Evaluate(value, scope);
-        if (target is ITupleOperation { Elements: [var result, var delta] } && IsMutation(value.Type))
+        if (target is ITupleOperation { Elements: [var result, var delta] } && CrdtTypes.IsMutation(value.Type))
         {
             Assign(result, whole, scope);
             Assign(delta, whole is Value.Independent ? whole : new Value.Dependent(value.Syntax), scope);
@@ -524,8 +524,6 @@ internal sealed partial class BodyReader
         method.MethodKind == MethodKind.LocalFunction && method.DeclaringSyntaxReferences is [var reference]
             ? bodies.ModelOf(reference.SyntaxTree).GetOperation(reference.GetSyntax(cancellation), cancellation) as ILocalFunctionOperation
             : null;
-
-    private static bool IsMutation(ITypeSymbol? type) => type is { Name: "Mutation", ContainingNamespace: { Name: "Crdt", ContainingNamespace.Name: "Scuttlegen" } };
 
     private static bool IsDecimal(ITypeSymbol? type) => type?.SpecialType == SpecialType.System_Decimal;
 

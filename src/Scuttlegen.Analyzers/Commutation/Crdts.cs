@@ -30,12 +30,10 @@ internal static class Crdts
         "ReplicatedText.Apply/2", "TextMarks.Apply/3",
     ];
 
-    public static bool Is(INamedTypeSymbol? type) => IsLibrary(type?.ContainingNamespace);
-
     /// <summary>The contract of every CRDT, also of a user's, is that merges commute.</summary>
     public static bool IsMerge(IMethodSymbol method) =>
         method is { Name: "Merge" or "MergeDelta", Parameters.Length: 1, IsStatic: false }
-        && method.ContainingType.AllInterfaces.Any(static contract => contract.Name is "ICrdt" or "IDeltaCrdt" && Is(contract));
+        && method.ContainingType.AllInterfaces.Any(static contract => contract.Name is "ICrdt" or "IDeltaCrdt" && CrdtTypes.IsInLibrary(contract));
 
     /// <summary>The family of an operation; <see langword="null"/> if it is no join.</summary>
     /// <param name="method">The operation.</param>
@@ -43,7 +41,7 @@ internal static class Crdts
     public static Join? JoinOf(IMethodSymbol method, Join? nested = null)
     {
         // These differ from the writes with a stamp only within one update, whose own order never changes.
-        if (CrdtTypes.IsContextWrite(method) && method.ReturnType is INamedTypeSymbol { TypeArguments: [var written, _] })
+        if (CrdtCalls.IsContextWrite(method) && method.ReturnType is INamedTypeSymbol { TypeArguments: [var written, _] })
             return OperationsOf(written);
         method = ContextForms.Resolve(method);
         var type = method.ContainingType;
@@ -52,19 +50,16 @@ internal static class Crdts
             return Join.Counting;
         if (IsMerge(method) && ErasesUnseenWrites(type))
             return Join.Merging;
-        var isRemoval = method is { Name: "Remove", Parameters: [{ Type.Name: "Removal" }] } && Is(type);
+        var isRemoval = method is { Name: "Remove", Parameters: [{ Type.Name: "Removal" }] } && CrdtTypes.IsInLibrary(type);
         return IsMerge(method) || Operations.Contains(name) || isRemoval ? OperationsOf(type) : null;
     }
 
     private static Join OperationsOf(ITypeSymbol type) => new($"operations of {type.Name}");
 
     /// <summary>Whether a merged value may bring an erasure that drops earlier writes, and lets later ones stand.</summary>
-    private static bool ErasesUnseenWrites(INamedTypeSymbol type) => Is(type) && type switch
+    private static bool ErasesUnseenWrites(INamedTypeSymbol type) => CrdtTypes.IsInLibrary(type) && type switch
     {
         { Name: "ORMap", TypeArguments: [_, INamedTypeSymbol value] } => value.Name == "ResettableCounter" || ErasesUnseenWrites(value),
         _ => type.Name is "LWWMap" or "PNCounterMap",
     };
-
-    private static bool IsLibrary(INamespaceSymbol? space) =>
-        space is { Name: "Crdt", ContainingNamespace: { Name: "Scuttlegen", ContainingNamespace.IsGlobalNamespace: true } };
 }

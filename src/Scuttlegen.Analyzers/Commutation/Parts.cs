@@ -7,17 +7,9 @@ namespace Scuttlegen.Analyzers.Commutation;
 /// <summary>The members that a value is made of: fields, and properties that hold what they were given.</summary>
 internal static class Parts
 {
-    public static IEnumerable<ISymbol> Of(ITypeSymbol type)
-    {
-        for (var current = type; current is { SpecialType: SpecialType.None }; current = current.BaseType)
-        {
-            foreach (var member in current.GetMembers())
-            {
-                if (!member.IsStatic && Is(member))
-                    yield return member;
-            }
-        }
-    }
+    public static IEnumerable<ISymbol> Of(ITypeSymbol type) => type.WithOrdinaryBases()
+        .SelectMany(static part => part.GetMembers())
+        .Where(static member => !member.IsStatic && Is(member));
 
     public static bool Is(ISymbol member) => member switch
     {
@@ -36,27 +28,8 @@ internal static class Parts
         // Of a state declared in another assembly only the surface is seen; of the framework's types nothing is a state's part.
         if (references.IsEmpty)
             return !IsFramework(definition.ContainingType) && !definition.IsImplicitlyDeclared;
-        foreach (var reference in references)
-        {
-            var holds = reference.GetSyntax() switch
-            {
-                ParameterSyntax => true,
-                PropertyDeclarationSyntax { ExpressionBody: null, AccessorList: { } accessors } declared =>
-                    !declared.Modifiers.Any(SyntaxKind.PartialKeyword) && accessors.Accessors.All(accessor => accessor.Body is null && accessor.ExpressionBody is null),
-                _ => false,
-            };
-            if (!holds)
-                return false;
-        }
-
-        return true;
+        return references.All(AutoProperties.IsPlainAndWhole);
     }
 
-    public static bool IsFramework(ITypeSymbol type)
-    {
-        var space = type.ContainingNamespace;
-        while (space is { ContainingNamespace.IsGlobalNamespace: false })
-            space = space.ContainingNamespace;
-        return space is { Name: "System" or "Microsoft" or "Scuttlegen" };
-    }
+    public static bool IsFramework(ITypeSymbol type) => type.OutermostNamespace() is "System" or "Microsoft" or "Scuttlegen";
 }

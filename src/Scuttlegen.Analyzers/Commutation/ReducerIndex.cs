@@ -147,7 +147,7 @@ internal sealed class ReducerIndex
                 switch (member)
                 {
                     case INamespaceOrTypeSymbol inner:
-                        if (inner is INamedTypeSymbol type && _names.MayUse(type, "GossipStoreAttribute"))
+                        if (inner is INamedTypeSymbol type && _names.MayUse(type, Attributes.Store))
                             AddStored(type);
                         Collect(inner);
                         break;
@@ -159,7 +159,7 @@ internal sealed class ReducerIndex
         }
 
         private ImmutableArray<ISymbol> MembersOf(INamespaceOrTypeSymbol container) =>
-            container is ITypeSymbol type && !_names.MayUse(type, "ReducerAttribute") && !_names.MayUse(type, "GuardAttribute")
+            container is ITypeSymbol type && !_names.MayUse(type, Attributes.Reducer) && !_names.MayUse(type, Attributes.Guard)
                 ? ImmutableArray<ISymbol>.CastUp(type.GetTypeMembers())
                 : container.GetMembers();
 
@@ -174,7 +174,7 @@ internal sealed class ReducerIndex
         {
             foreach (var data in type.GetAttributes())
             {
-                if (Entry.IsOurs(data.AttributeClass, "GossipStoreAttribute") && data.ConstructorArguments is [{ Value: ITypeSymbol root }])
+                if (data.Is(Attributes.Store) && StoreSymbols.StateOf(data) is { } root)
                     Stored.Add(root);
             }
         }
@@ -215,8 +215,8 @@ internal sealed record Entry(IMethodSymbol Method, bool IsGuard, string? Slice, 
             return null;
         foreach (var data in method.GetAttributes().Concat(method.PartialImplementationPart?.GetAttributes() ?? []))
         {
-            var isGuard = IsOurs(data.AttributeClass, "GuardAttribute");
-            if (!isGuard && !IsOurs(data.AttributeClass, "ReducerAttribute"))
+            var isGuard = data.Is(Attributes.Guard);
+            if (!isGuard && !data.Is(Attributes.Reducer))
                 continue;
             var arguments = data.NamedArguments;
             return new Entry(
@@ -235,24 +235,13 @@ internal sealed record Entry(IMethodSymbol Method, bool IsGuard, string? Slice, 
     {
         if (!IsWide)
             return SymbolEqualityComparer.Default.Equals(Action, action);
-        if (action.GetAttributes().Any(static data => IsOurs(data.AttributeClass, "LocalActionAttribute")))
+        if (Attributes.Has(action, Attributes.LocalAction))
             return false;
-        if (Action.SpecialType == SpecialType.System_Object || action.AllInterfaces.Contains(Action, SymbolEqualityComparer.Default))
-            return true;
-        for (var type = action.BaseType; type is not null; type = type.BaseType)
-        {
-            if (SymbolEqualityComparer.Default.Equals(type, Action))
-                return true;
-        }
-
-        return false;
+        return Action.SpecialType == SpecialType.System_Object
+            || action.BaseType.WithBases().Concat(action.AllInterfaces).Contains(Action, SymbolEqualityComparer.Default);
     }
 
     private static bool MayBeSeveral(ITypeSymbol type) =>
         type is { TypeKind: TypeKind.Interface or TypeKind.Class, IsSealed: false }
-        && !type.GetAttributes().Any(static data =>
-            IsOurs(data.AttributeClass, "GossipActionAttribute") || IsOurs(data.AttributeClass, "LocalActionAttribute"));
-
-    public static bool IsOurs(INamedTypeSymbol? attribute, string name) =>
-        attribute is { ContainingNamespace: { Name: "Scuttlegen", ContainingNamespace.IsGlobalNamespace: true } } && attribute.Name == name;
+        && !Attributes.Has(type, Attributes.Action) && !Attributes.Has(type, Attributes.LocalAction);
 }

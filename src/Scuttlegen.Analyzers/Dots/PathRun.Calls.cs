@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.FlowAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.State;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Dots;
 
@@ -11,11 +12,11 @@ internal sealed partial class PathRun
     private Term Invoke(IInvocationOperation call, Scope scope)
     {
         var (method, self) = (call.TargetMethod, Evaluate(call.Instance, scope));
-        if (method.Name == "With" && reading.Crdts!.IsCrdt(method.ContainingType))
+        if (method.Name == "With" && CrdtTypes.IsCrdt(method.ContainingType))
             return MergeWrites(self, Fill(self, call.Arguments, scope));
         var given = call.Arguments.Select(argument => (argument.Parameter?.Ordinal, Value: Evaluate(argument.Value, scope)));
         Term[] arguments = [.. given.OrderBy(static pair => pair.Ordinal).Select(static pair => pair.Value)];
-        var callee = reading.Values.Enter(call, scope.Frame, entersStates: sought == Collision.OfStamps, reading.Cancellation);
+        var callee = method.MethodKind == MethodKind.Ordinary ? Choose(call, self, scope) : null;
         var declared = method.OriginalDefinition;
         var local = method.MethodKind == MethodKind.LocalFunction ? FindLocalFunction(scope.Graph, declared) : null;
         var result = CrdtTypes.IsInLibrary(method.ContainingType) ? InvokeLibrary(call, self, arguments, scope)
@@ -32,6 +33,26 @@ internal sealed partial class PathRun
         }
 
         return result;
+    }
+
+    /// <summary>The body that this path runs. An object has one class, so further calls on it choose alike.</summary>
+    private Frame? Choose(IOperation call, Term self, Scope scope)
+    {
+        var callees = reading.CalleesOf(call, scope.Frame, sought == Collision.OfStamps ? 7 : Callees.StatesSince).ToList();
+        return callees.Count == 1 ? callees[0] : callees.Find(callee => Holds((self.Id, callee.Method.ContainingType), self.Id));
+    }
+
+    private Term FunctionOf(IMethodReferenceOperation group, Scope scope)
+    {
+        var (self, declared) = (Evaluate(group.Instance, scope), group.Method.OriginalDefinition);
+        if (Choose(group, self, scope) is not { } callee)
+            return Member(self, declared.Name);
+        return Term.Unknown() with
+        {
+            Call = given => FindLocalFunction(scope.Graph, declared) is { } local
+                ? Run(new Scope(scope.Frame, scope.Self, local), declared, given)
+                : Run(callee, self, given),
+        };
     }
 
     private static ControlFlowGraph? FindLocalFunction(ControlFlowGraph? graph, IMethodSymbol function) => graph is null ? null
@@ -57,7 +78,7 @@ internal sealed partial class PathRun
             return written;
         if (method.Name == "From" && arguments is [_, var number])
             return AsDot(number);
-        if (CrdtTypes.IsContextWrite(method) && arguments is [var receiver, ..])
+        if (CrdtCalls.IsContextWrite(method) && arguments is [var receiver, ..])
             return receiver with { Id = new() };
 
         // The values of an ORMap share its causal context.
@@ -77,6 +98,8 @@ internal sealed partial class PathRun
         ("<Clone>$" or "GetEnumerator" or "ToArray" or "ToList" or "ToImmutableArray", [var same]) => same,
         ("Invoke", [{ Call: { } lambda }, ..]) => lambda([.. operands.Skip(1)]),
         ("SetItem", [var map, var key, var value]) => map.With(KeyOf(key), value),
+        (_, [var items, var key, { Call: { } change }]) when KnownCollections.IsUpdate(call.TargetMethod) =>
+            items.With(KeyOf(key), change([Member(items, KeyOf(key))])),
         ("GetValueOrDefault", [var map, var key, ..]) => Member(map, KeyOf(key)),
         ("Range", [{ Id: long first }, _]) => Term.Unknown() with { Item = index => new(first + index) },
         ("Index", [var items]) => Term.Unknown() with { Item = index => Term.Tuple([new(index), items.Item(index)]) },

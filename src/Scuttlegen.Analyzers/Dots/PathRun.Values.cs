@@ -31,6 +31,7 @@ internal sealed partial class PathRun
         IFlowCaptureReferenceOperation capture when scope.Captures.TryGetValue(capture.Id, out var held) => held.Value,
         IPropertyReferenceOperation { Property.Name: "Value", Instance: { } of } when CrdtTypes.IsMutation(of.Type) => Evaluate(of, scope),
         IPropertyReferenceOperation { Property.Name: "N", Instance: { } dot } when DotUse.IsDot(dot.Type) => Evaluate(dot, scope),
+        IMethodReferenceOperation group => FunctionOf(group, scope),
         IMemberReferenceOperation member => Member(Evaluate(member.Instance, scope), NameOf(member, scope)),
         ICompoundAssignmentOperation change =>
             Assign(change.Target, Compute(change.OperatorKind, change.Target, change.Value, scope), scope),

@@ -13,7 +13,7 @@ internal sealed partial class PathRun
         if (method.Name == "GetEnumerator")
             return self;
         var operands = arguments.Take(arguments.Length - 1);
-        if (CrdtTypes.IsContextWrite(method))
+        if (CrdtCalls.IsContextWrite(method))
             return Write(arguments[0], StampedWrite.Of(call, scope.Frame, [.. operands.Skip(1)], Member(arguments.Last(), "Stamp")));
         return StampedWrite.TakesStamp(method) ? Write(self, StampedWrite.Of(call, scope.Frame, [.. operands], arguments.Last())) : null;
     }

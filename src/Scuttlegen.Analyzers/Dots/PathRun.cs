@@ -24,6 +24,9 @@ internal sealed partial class PathRun(
     private int _depth;
     private bool _preferred;
 
+    /// <summary>Each implementation of a virtual call gets paths of its own. Those of the reducer reach only the first few.</summary>
+    public static bool BeginsAt(Frame frame) => frame.Caller is null || frame.IsChosen;
+
     /// <summary>Runs the path that repeats each loop, and then the paths that differ least from it.</summary>
     public static void Explore(Frame entry, Collision sought, ReducerRule.Reading reading)
     {

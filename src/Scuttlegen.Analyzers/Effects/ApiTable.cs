@@ -54,7 +54,7 @@ internal sealed class ApiTable
     {
         if (member is not (IPropertySymbol or IFieldSymbol or IMethodSymbol { MethodKind: MethodKind.Constructor }))
             return false;
-        for (var type = member.ContainingType?.BaseType; type is not null; type = type.BaseType)
+        foreach (var type in (member.ContainingType?.BaseType).WithBases())
         {
             if (type is { Name: nameof(EventArgs) or nameof(Exception),
                 ContainingNamespace: { Name: nameof(System), ContainingNamespace.IsGlobalNamespace: true } })

@@ -59,8 +59,7 @@ internal static class Assertions
 
     private static Trust AssertedBy(ISymbol? symbol) => (symbol?.GetAttributes() ?? []).Select(static data => data.AttributeClass switch
     {
-        { Name: "DeterministicAttribute", ContainingNamespace: { Name: "Scuttlegen", ContainingNamespace.IsGlobalNamespace: true } } =>
-            Trust.Full,
+        _ when data.Is(Attributes.Deterministic) => Trust.Full,
         { Name: "PureAttribute", ContainingNamespace: var space }
             when space.FullName() is "System.Diagnostics.Contracts" or "JetBrains.Annotations" => Trust.Some,
         _ => Trust.None,

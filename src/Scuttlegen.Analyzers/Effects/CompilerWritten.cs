@@ -23,7 +23,7 @@ internal static class CompilerWritten
     /// <summary>Text is made of every public property, getters with code included; a base record prints its own first.</summary>
     private static IEnumerable<IMethodSymbol> Printing(INamedTypeSymbol record)
     {
-        for (var type = record; type is { IsRecord: true }; type = type.BaseType)
+        foreach (var type in record.WithBases().TakeWhile(static part => part.IsRecord))
         {
             var written = Written(type, "PrintMembers", null).ToList();
             foreach (var method in written.Count > 0 ? written : Getters(type, property => property.DeclaredAccessibility == Accessibility.Public))

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Flow;
 using Scuttlegen.Analyzers.Language;
@@ -8,8 +9,12 @@ namespace Scuttlegen.Analyzers.Effects;
 /// <summary>Which methods of this compilation a call may run: the one it names, and every override or implementation it may meet.</summary>
 internal sealed class Dispatch(Compilation compilation, Bodies bodies)
 {
+    private static readonly ConditionalWeakTable<Compilation, Dispatch> Known = new();
+
     private readonly Subtypes _subtypes = new(compilation);
     private readonly ConcurrentDictionary<(Sym Slot, TypeTerm Receiver, TypeTerm Declaring, TypeBinding? Types, bool IsBound), Callee?> _known = new();
+
+    public static Dispatch For(Compilation compilation) => Known.GetValue(compilation, static key => new Dispatch(key, Bodies.For(key)));
 
     /// <summary>What <paramref name="use"/> may run of the methods with source; <see langword="null"/> if it is none of them.</summary>
     /// <param name="method">The method that it names.</param>
@@ -148,7 +153,7 @@ internal sealed class Dispatch(Compilation compilation, Bodies bodies)
 
     private static IEnumerable<IMethodSymbol> Override(INamedTypeSymbol type, IMethodSymbol slot)
     {
-        for (var current = type; current is not null; current = current.BaseType)
+        foreach (var current in type.WithBases())
         {
             foreach (var member in current.GetMembers(slot.Name))
             {

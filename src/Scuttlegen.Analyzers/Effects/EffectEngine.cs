@@ -34,7 +34,7 @@ internal sealed class EffectEngine
         Entries = new EntryFinder(compilation, options, FactsOf);
         var bodies = _bodies = Bodies.For(compilation);
         var apis = new Apis(AllowList.TableFor(options), new Libraries.LibraryCalls(compilation, options));
-        var dispatch = new Dispatch(compilation, bodies);
+        var dispatch = Dispatch.For(compilation);
         _reader = new FactsReader(bodies, dispatch, compilation, apis);
         _statics = new Statics(compilation, bodies, apis, dispatch);
         _horizon = new Horizon(Entries.All, FactsOf);

@@ -164,7 +164,7 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
             new([.. _effects], [.. _calls], [.. _conditional], [.. _keptCodeRead], [.. _keptCode], _skipped) { Size = _size };
 
         /// <summary>The accessor of a property that only holds a value. Reducers call little else, and nothing can be told of it.</summary>
-        private static bool RunsNothing(Callee callee) => callee.Choice is null && AutoProperties.IsAccessor(callee.Symbol);
+        private static bool RunsNothing(Callee callee) => callee.Choice is null && AutoAccessors.IsAccessor(callee.Symbol);
 
         private EffectCategory Told(EffectCategory? known, IOperation? operation) =>
             known ?? (operation is null ? EffectCategory.Pure : Told(operation));
@@ -355,8 +355,7 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
             if (source is null || target.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T)
                 return;
             // The platform asks for a comparer, a sequence or a stream to use it. What other libraries do with an object is not known.
-            var isAssumed = target.ContainingNamespace?.FullName() is not { } space
-                || !(space == "System" || space.StartsWith("System.", StringComparison.Ordinal));
+            var isAssumed = !target.IsOfDotNet();
             foreach (var implementation in dispatch.ReachableThrough(UnderlyingOf(source) ?? source, target))
             {
                 // A table that spreads its entries by hash does not show it; asking for the number does, and is judged where that is done.

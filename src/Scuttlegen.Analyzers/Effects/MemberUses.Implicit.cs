@@ -75,7 +75,7 @@ internal static partial class MemberUses
     /// <summary>A <c>with</c> runs the copy constructors up to the first that the user wrote, which chains on; its assignments are operations of their own.</summary>
     private static IEnumerable<MemberUse> Copying(IWithOperation with)
     {
-        for (var type = with.Operand.Type as INamedTypeSymbol; type is { IsRecord: true }; type = type.BaseType)
+        foreach (var type in with.Operand.Type.WithBases().TakeWhile(static part => part.IsRecord))
         {
             foreach (var constructor in type.InstanceConstructors)
             {
@@ -92,7 +92,7 @@ internal static partial class MemberUses
         if (collection.ConstructMethod is { } construct)
             yield return MemberUse.On(construct, null, false);
         // The operation does not say which Add the compiler picked, so each is taken.
-        for (var type = collection.Type; type is { SpecialType: SpecialType.None, TypeKind: TypeKind.Class or TypeKind.Struct }; type = type.BaseType)
+        foreach (var type in collection.Type.WithOrdinaryBases().Where(static part => part.TypeKind is TypeKind.Class or TypeKind.Struct))
         {
             if (!SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, model.Compilation.Assembly))
                 break;
@@ -200,7 +200,7 @@ internal static partial class MemberUses
 
     private static IMethodSymbol? FindMember(ITypeSymbol type, string name, int parameters)
     {
-        for (var current = type; current is not null; current = current.BaseType)
+        foreach (var current in type.WithBases())
         {
             foreach (var member in current.GetMembers(name))
             {

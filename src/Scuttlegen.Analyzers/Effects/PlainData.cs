@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 
 namespace Scuttlegen.Analyzers.Effects;
@@ -14,12 +13,7 @@ internal static class PlainData
         _ => false,
     };
 
-    public static bool IsAutomatic(IPropertySymbol property) => property is { IsStatic: false, GetMethod: { } getter }
-        && IsGenerated(getter)
-        && IsGenerated(property.SetMethod ?? getter);
-
-    private static bool IsGenerated(ISymbol member) =>
-        member.GetAttributes().Any(static data => data.AttributeClass?.Name == nameof(CompilerGeneratedAttribute));
+    public static bool IsAutomatic(IPropertySymbol property) => !property.IsStatic && AutoProperties.HasGeneratedAccessors(property);
 
     private static bool OnlyHoldsValues(INamedTypeSymbol type)
     {
@@ -28,6 +22,6 @@ internal static class PlainData
             .SelectMany(static one => one.GetMembers().OfType<IMethodSymbol>())
             .Where(static method => method is { IsStatic: false, Name: not (".ctor" or nameof(ToString)) })
             .ToList();
-        return methods.Count > 0 && methods.TrueForAll(IsGenerated);
+        return methods.Count > 0 && methods.TrueForAll(AutoProperties.IsCompilerGenerated);
     }
 }

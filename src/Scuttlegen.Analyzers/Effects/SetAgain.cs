@@ -209,7 +209,7 @@ internal sealed class SetAgain : IEquatable<SetAgain>
         ? IsAutomatic(property) && !Subtypes.Bases(made).SelectMany(type => type.GetMembers(member.Name)).Any(static one => one.IsOverride)
         : IsPlace(member);
 
-    private static bool IsAutomatic(IPropertySymbol property) => AutoProperties.IsAuto(property) || PlainData.IsAutomatic(property);
+    private static bool IsAutomatic(IPropertySymbol property) => AutoProperties.HasNoBodies(property) || PlainData.IsAutomatic(property);
 
     private static IEnumerable<IOperation> StatementsOf(IConstructorBodyOperation body) =>
         (body.BlockBody ?? body.ExpressionBody)?.Operations ?? [];

@@ -36,11 +36,8 @@ internal sealed class Subtypes(Compilation compilation)
     public static IEnumerable<INamedTypeSymbol> Above(INamedTypeSymbol type) => Bases(type).Concat(type.AllInterfaces);
 
     /// <summary>The type itself and its base classes except <see cref="object"/>, nearest first.</summary>
-    public static IEnumerable<INamedTypeSymbol> Bases(ITypeSymbol? type)
-    {
-        for (var current = type as INamedTypeSymbol; current is { SpecialType: not SpecialType.System_Object }; current = current.BaseType)
-            yield return current;
-    }
+    public static IEnumerable<INamedTypeSymbol> Bases(ITypeSymbol? type) =>
+        type.WithBases().Where(static part => part.SpecialType != SpecialType.System_Object);
 
     private static bool IsOf(INamedTypeSymbol type, INamedTypeSymbol definition) => SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, definition);
 

@@ -195,7 +195,7 @@ internal sealed class Summaries(
                 OfferOwn(finding.Trace.ArisingAt(finding.Site), finding.Site);
 
             var isInitializer = caller.Symbol is not IMethodSymbol { MethodKind: not MethodKind.StaticConstructor }
-                || AutoProperties.IsAccessor(caller.Symbol);
+                || AutoAccessors.IsAccessor(caller.Symbol);
             var calls = context.Calls.CallsOf(caller, cancellation)
                 .Where(call => !call.Callee.Equals(caller) && spread.MayHaveEffects(call.Callee))
                 .Select(call => (call.Callee, call.Told, call.IsAssumed, facts.KeeperOf(call)));

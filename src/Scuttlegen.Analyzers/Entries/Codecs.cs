@@ -21,7 +21,7 @@ internal static class Codecs
     }
 
     private static bool IsDeclaredConverter(INamedTypeSymbol converter) => converter.ContainingAssembly.GetAttributes()
-        .Where(static data => Marks.Is(data, "GossipCodecAttribute"))
+        .Where(static data => data.Is(Attributes.Codec))
         .SelectMany(static data =>
             data.AttributeClass!.TypeArguments is [var value, { Name: "TypeConverterCodec" }] ? value.GetAttributes() : [])
         .Any(data => data.AttributeClass?.Name == "TypeConverterAttribute"

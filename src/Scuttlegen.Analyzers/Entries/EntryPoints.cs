@@ -13,17 +13,15 @@ namespace Scuttlegen.Analyzers.Entries;
 /// </summary>
 internal sealed class EntryPoints
 {
-    private const string Assertion = "Scuttlegen.DeterministicAttribute";
-
-    /// <summary>Attribute by metadata name, and the kind of its methods. A new kind of entry point is one line here.</summary>
+    /// <summary>An attribute, and the kind of its methods. A new kind of entry point is one line here.</summary>
     private static readonly ImmutableArray<(string Attribute, EntryKind Kind)> Known =
     [
-        ("Scuttlegen.ReducerAttribute", EntryKind.Reducer),
-        ("Scuttlegen.GuardAttribute", EntryKind.Guard),
-        ("Scuttlegen.VerifierAttribute", EntryKind.Verifier),
-        ("Scuttlegen.StateMigrationAttribute", EntryKind.Migration),
-        ("Scuttlegen.UpcastAttribute", EntryKind.Upcast),
-        (Assertion, EntryKind.Asserted),
+        (Attributes.Reducer, EntryKind.Reducer),
+        (Attributes.Guard, EntryKind.Guard),
+        (Attributes.Verifier, EntryKind.Verifier),
+        (Attributes.StateMigration, EntryKind.Migration),
+        (Attributes.Upcast, EntryKind.Upcast),
+        (Attributes.Deterministic, EntryKind.Asserted),
     ];
 
     private static readonly ConditionalWeakTable<Compilation, EntryPoints> Found = new();
@@ -50,7 +48,7 @@ internal sealed class EntryPoints
         var resolved = ImmutableArray.CreateBuilder<(INamedTypeSymbol, EntryKind)>();
         foreach (var (name, kind) in Known)
         {
-            foreach (var attribute in compilation.GetTypesByMetadataName(name))
+            foreach (var attribute in compilation.GetTypesByMetadataName(Attributes.FullName(name)))
                 resolved.Add((attribute, kind));
         }
 

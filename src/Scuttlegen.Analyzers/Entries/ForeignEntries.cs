@@ -115,7 +115,7 @@ internal sealed class ForeignEntries
 
     private EntryKind? AsHook(IMethodSymbol method) => (_hasLibrary ? RolesOf(method) : []).OfType<IMethodSymbol>()
         .Where(slot => IsInOtherProject(slot.ContainingType, method))
-        .SelectMany(slot => _hooks.Value[Symbols.MemberOf(slot)?.Signature.Id])
+        .SelectMany(slot => _hooks.Value[Libraries.Symbols.MemberOf(slot)?.Signature.Id])
         // A hook without a result is meant to change what it gets, and that may be a copy.
         .Select(kind => kind with { IsAdded = true, Allowed = kind.Allowed | (method.ReturnsVoid ? EffectCategory.InputMutation : 0) })
         .FirstOrDefault();

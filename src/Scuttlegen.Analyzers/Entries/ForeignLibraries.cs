@@ -10,10 +10,11 @@ internal static class ForeignLibraries
     public const string Orleans = "Orleans";
 
     /// <summary>The outermost namespace. Marten keeps a part of its types in <c>JasperFx</c>, and Wolverine loads its aggregates.</summary>
-    public static string LibraryOf(ISymbol symbol) => symbol.ContainingNamespace is { IsGlobalNamespace: false } outer
-        ? LibraryOf(outer)
-        : symbol is INamespaceSymbol { Name: "JasperFx" or "Wolverine" } ? Marten
-        : symbol is INamespaceSymbol ? symbol.Name : "";
+    public static string LibraryOf(ISymbol symbol) => symbol.OutermostNamespace() switch
+    {
+        "JasperFx" or "Wolverine" => Marten,
+        var other => other,
+    };
 
     /// <summary>Whether the member belongs to the interface of a grain, so that a call sends a message.</summary>
     public static bool IsCallOfGrain(ISymbol member) => member.ContainingType is { TypeKind: TypeKind.Interface } contract

@@ -31,7 +31,7 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
     public IEnumerable<Entry> To(IMethodSymbol member, CancellationToken cancellation)
     {
         // Signers and admissions run on one peer, and may ask the world.
-        if (!HasCode(member, cancellation) || Marks.Has(member, "SignerAttribute") || Marks.Has(member, "AdmissionAttribute"))
+        if (!HasCode(member, cancellation) || Attributes.Has(member, Attributes.Signer) || Attributes.Has(member, Attributes.Admission))
             return [];
 
         return Candidates(member).SelectMany(caller => CallsIn(caller.Syntax, member, cancellation)).Distinct();
@@ -91,7 +91,7 @@ internal sealed class GeneratedCalls(Compilation compilation, Func<Callee, Cance
         ? Bodies.RootsOf(member, cancellation).Any()
             || member.ContainingType.StaticConstructors.Any(_bodies.HasSource)
             || (member.ContainingType.BaseType is { SpecialType: SpecialType.None } && !Bodies.IsCopyConstructor(member))
-        : _bodies.HasSource(member) && !member.IsAbstract && !AutoProperties.IsAccessor(member);
+        : _bodies.HasSource(member) && !member.IsAbstract && !AutoAccessors.IsAccessor(member);
 
     private IEnumerable<Caller> Candidates(IMethodSymbol member)
     {

@@ -13,7 +13,7 @@ internal sealed class LibraryTypes(GeneratedCalls generated, Bodies bodies, Canc
 {
     private const string Advice = "correct that type, whose code runs on every peer, or keep its plain values instead";
 
-    private readonly HashSet<ISymbol> _opened = new(SymbolEqualityComparer.Default);
+    private readonly HashSet<ISymbol> _checked = new(SymbolEqualityComparer.Default);
 
     /// <summary>The effects of decoding the types of other assemblies in a type's members, or in a store's state.</summary>
     public IEnumerable<Finding> HeldBy(INamedTypeSymbol holder)
@@ -35,13 +35,13 @@ internal sealed class LibraryTypes(GeneratedCalls generated, Bodies bodies, Canc
 
     /// <summary>The state of a store, or the cases of a union.</summary>
     private static IEnumerable<ITypeSymbol> TypesIn(AttributeData mark) =>
-        Marks.Is(mark, "GossipStoreAttribute") || Marks.Is(mark, "GossipUnionAttribute")
-            ? mark.ConstructorArguments
-                .SelectMany(static argument => argument is { Kind: TypedConstantKind.Array, IsNull: false } ? argument.Values : [argument])
-                .Where(static argument => argument.Kind == TypedConstantKind.Type)
-                .Select(static argument => argument.Value)
-                .OfType<ITypeSymbol>()
-            : [];
+        mark.Is(Attributes.Store) || mark.Is(Attributes.Union) ? mark.Types() : [];
+
+    private static IEnumerable<ITypeSymbol> MembersAndCasesOf(INamedTypeSymbol type) => Subtypes.Bases(type)
+        .SelectMany(static one => one.GetMembers())
+        .Where(static member => member is IPropertySymbol or IFieldSymbol && !member.IsStatic && !Storage.IsLocalSlice(member))
+        .Select(static member => FlowTypes.TypeOf(member)!)
+        .Concat(type.GetAttributes().SelectMany(TypesIn));
 
     private static bool IsReported(Effect effect, ITypeSymbol type) =>
         effect.Api is IPropertySymbol or IFieldSymbol or IMethodSymbol { MethodKind: MethodKind.Constructor }
@@ -58,22 +58,23 @@ internal sealed class LibraryTypes(GeneratedCalls generated, Bodies bodies, Canc
         }
         select new Finding(place.GetSyntax(cancellation), new Trace(member, advised), $"{member.Name} → {effect.Path}");
 
+    private IEnumerable<ITypeSymbol> LibraryTypesIn(ITypeSymbol held) => HeldTypes.DepthFirst(held, PartsOf)
+        .Select(static part => part.Type)
+        .Where(type => IsOfLibrary(type) && _checked.Add(type.OriginalDefinition));
+
     /// <summary>The search stops at a type of this project, which reports its own members.</summary>
-    private IEnumerable<ITypeSymbol> LibraryTypesIn(ITypeSymbol? type)
+    private IEnumerable<HeldTypes.Part> PartsOf(HeldTypes.Part part) => part.Holding(part.Type switch
     {
-        if (type is not INamedTypeSymbol named)
-            return type is IArrayTypeSymbol array ? LibraryTypesIn(array.ElementType) : [];
+        IArrayTypeSymbol array => [array.ElementType],
+        INamedTypeSymbol named when IsOfLibrary(named) => named.TypeArguments.Concat(MembersAndCasesOf(named)),
+        INamedTypeSymbol named => named.TypeArguments,
+        _ => [],
+    });
 
-        var inArguments = named.TypeArguments.SelectMany(LibraryTypesIn);
-        if (bodies.IsOurs(named) || named.TypeKind is TypeKind.Enum or TypeKind.Error || ForeignLibraries.LibraryOf(named) == "System"
-            || named.ContainingAssembly.Name is "Scuttlegen.Runtime" or "Scuttlegen.Crdt"
-            || !generated.Names(named) || !_opened.Add(named.OriginalDefinition))
-            return inArguments;
-
-        var parts = Subtypes.Bases(named).SelectMany(static one => one.GetMembers())
-            .Where(static member => member is IPropertySymbol or IFieldSymbol && !member.IsStatic && !Storage.IsLocalSlice(member))
-            .Select(FlowTypes.TypeOf)
-            .Concat(named.GetAttributes().SelectMany(TypesIn));
-        return [named, .. inArguments, .. parts.SelectMany(LibraryTypesIn)];
-    }
+    private bool IsOfLibrary(ITypeSymbol type) =>
+        type is INamedTypeSymbol { TypeKind: not (TypeKind.Enum or TypeKind.Error) } named
+        && !bodies.IsOurs(named)
+        && !named.IsOfDotNet()
+        && named.ContainingAssembly.Name is not ("Scuttlegen.Runtime" or "Scuttlegen.Crdt")
+        && generated.Names(named);
 }

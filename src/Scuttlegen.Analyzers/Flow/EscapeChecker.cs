@@ -18,12 +18,12 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
     {
         if (value.Nodes.IsEmpty || source is null || target is null || !Hides(target)
             || SymbolEqualityComparer.Default.Equals(source, target)
-            || run.Collections.Find(source) is not { Collection: var held } || !MutableTypes.IsMutable(held))
+            || run.Collections.Find(source) is not { Type: INamedTypeSymbol held } || !MutableTypes.IsMutable(held))
             return value;
         var isCollection = ActionCollections.Contains(source);
         if (FlowTypes.IsSequence(source) && FlowTypes.IsSequence(target) && FlowTypes.ElementTypeOf(source) is { } element
             && FlowTypes.ElementTypeOf(target) is { } seen && !SymbolEqualityComparer.Default.Equals(element, seen)
-            && run.Collections.Find(element) is { Collection: var inner } && run.Collections.IsWritable(inner))
+            && run.Collections.Find(element) is { Type: INamedTypeSymbol inner } && run.Collections.IsWritable(inner))
         {
             var view = objects.MadeAt(site, "elements kept as", target);
             state.Write(view, null, objects.SeenAs(inner, state.Read(value, null), site, state, "element kept as"));
@@ -81,7 +81,8 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
     private void NoteKeptPart(ITypeSymbol declared, ISymbol? member, Value value, SyntaxNode site)
     {
         if (value.Nodes.Any(static node => node.IsFolded || node.IsAlias)
-            || run.Collections.Find(declared) is not var (held, holder) || !value.Nodes.Any(node => LeadsFromActionTo(node, held)))
+            || run.Collections.Find(declared) is not (INamedTypeSymbol held, var holder)
+            || !value.Nodes.Any(node => LeadsFromActionTo(node, held)))
             return;
         // SCUT4002 reports a mutable type where this project declares the member.
         if (MutableTypes.IsMutable(held) && ((holder ?? member) is not { } owner || run.Bodies.IsOurs(owner.ContainingType)))

@@ -37,7 +37,7 @@ internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispa
             return FindScalar(named.TypeArguments[0], depth + 1);
         if (named is { Name: "KeyValuePair", Arity: 2 })
             return depth < 4 && named.TypeArguments.All(argument => FindScalar(argument, depth + 1));
-        if (IsIn(named, "System") && named.Arity == 0
+        if (named.IsIn("System") && named.Arity == 0
             && named.Name is "Guid" or "DateTimeOffset" or "DateOnly" or "TimeOnly" or "TimeSpan" or "Type" or "Version" or "Uri" or "Int128" or "UInt128" or "Half" or "Index" or "Range" or "IntPtr" or "UIntPtr" or "CultureInfo" or "StringComparer")
         {
             return true;
@@ -45,7 +45,7 @@ internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispa
 
         if (named.Name is "BigInteger" or "Rune" or "CultureInfo" or "NumberFormatInfo" or "Complex" && named.Arity == 0 && named.ContainingNamespace.FullName().StartsWith("System.", StringComparison.Ordinal))
             return true;
-        if (IsIn(named, "Scuttlegen") && named.Name is "Stamp" or "Source" or "PeerId" or "Dot" or "StoreId")
+        if (named.IsIn("Scuttlegen") && named.Name is "Stamp" or "Source" or "PeerId" or "Dot" or "StoreId")
             return true;
         if (readsLibraries && apis.Libraries.Objects.IsImmutable(named))
             return true;
@@ -145,7 +145,7 @@ internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispa
 
     /// <summary>Whether it keeps its elements in the order of a comparer.</summary>
     public static bool IsSorted(ITypeSymbol? type) => type is INamedTypeSymbol { Name: var name } named
-        && (name is "SortedSet" or "SortedDictionary" or "SortedList" or "ImmutableSortedSet" or "ImmutableSortedDictionary" or "PriorityQueue" || (name is "Builder" or "KeyCollection" or "ValueCollection" && IsSorted(named.ContainingType)));
+        && (KnownCollections.IsSorted(name) || (name is "Builder" or "KeyCollection" or "ValueCollection" && IsSorted(named.ContainingType)));
 
     /// <summary>Whether a set or map keeps one entry for each key, so that only what is entered matters, not when.</summary>
     public bool IsKeyed(ITypeSymbol? type) => IsHashed(type) || IsSorted(type);
@@ -154,8 +154,8 @@ internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispa
     public bool IsImmutable(ITypeSymbol? type) =>
         IsScalar(type)
         || type is { TypeKind: TypeKind.Delegate }
-        || (type is INamedTypeSymbol { ContainingNamespace: { } space } named
-            && space.FullName() is "System.Collections.Immutable" or "System.Collections.Frozen" && named.Name != "Builder");
+        || KnownCollections.IsImmutable(type)
+        || type.IsIn("System.Collections.Frozen");
 
     /// <summary>Whether it is a class of the platform's that holds things and lets them be changed.</summary>
     public bool IsMutable(ITypeSymbol? type) => type switch
@@ -165,7 +165,7 @@ internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispa
         INamedTypeSymbol { TypeKind: TypeKind.Class, ContainingNamespace: { } space } named =>
             (space.FullName() is "System.Collections" or "System.Collections.Generic" or "System.Collections.Concurrent" or "System.Collections.ObjectModel" or "System.Collections.Specialized"
                 && named.Name is not ("ReadOnlyCollection" or "ReadOnlyDictionary" or "ReadOnlySet" or "Comparer" or "EqualityComparer" or "StructuralComparisons"))
-            || (named.Name == "Builder" && space.FullName() == "System.Collections.Immutable")
+            || KnownCollections.IsBuilder(named)
             || (named.Name is "StringBuilder" && space.FullName() == "System.Text"),
         INamedTypeSymbol { Name: "Memory" or "ArraySegment" } => true,
         _ => false,
@@ -248,8 +248,6 @@ internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispa
     /// <summary>Whether a value of the type shares what it was made of, so that changing one changes the other.</summary>
     public static bool IsView(ITypeSymbol? type) =>
         type is INamedTypeSymbol { Name: "Span" or "Memory" or "ArraySegment" or "MemoryStream" or "Collection" or "ReadOnlySpan" or "ReadOnlyMemory" or "Ref" or "StreamWriter" or "BinaryWriter" or "StringWriter" } or IPointerTypeSymbol;
-
-    private static bool IsIn(INamedTypeSymbol type, string space) => type.ContainingNamespace is { } containing && containing.Name == space && containing.ContainingNamespace.IsGlobalNamespace;
 
     public static bool IsRuntimeContext(ITypeSymbol type) =>
         type is { Name: "ReplayContext" or "Update" or "FeedPrefix",

@@ -70,8 +70,7 @@ internal sealed class IdentityChecker(MemberRun run, SummaryBuilder output)
         if (run.Types.IsEnumeration(type))
             return;
         // CRDTs have a rule of their own, which knows what to say.
-        if (type is not null && type.AllInterfaces.Any(static one =>
-            one is { Name: "ICrdt", ContainingNamespace: { Name: "Crdt", ContainingNamespace.Name: "Scuttlegen" } }))
+        if (CrdtTypes.IsCrdt(type))
             return;
         if (binary.OperatorMethod is { } method)
         {
@@ -170,7 +169,7 @@ internal sealed class IdentityChecker(MemberRun run, SummaryBuilder output)
         }
 
         // CRDTs compare the bytes of their elements.
-        if (State.CrdtTypes.IsInLibrary(method.ContainingType) || State.ContextForms.Includes(method))
+        if (CrdtTypes.IsInLibrary(method.ContainingType) || State.ContextForms.Includes(method))
             return;
 
         // A node of a linked list is a place in it.

@@ -56,7 +56,7 @@ internal sealed partial class Interpreter
     public FlowSummary Run()
     {
         var state = new FlowState(new Effort(_run.Budget));
-        if (_run.Member is not IMethodSymbol method || (method.IsStatic && AutoProperties.IsAccessor(method)))
+        if (_run.Member is not IMethodSymbol method || (method.IsStatic && AutoAccessors.IsAccessor(method)))
             return RunInitializer(state);
         foreach (var (condition, effect) in _run.Facts.Conditional)
             _identities.NoteTypeCondition(condition.Parameter, condition.Use, effect.Sink, new Trace(_run.Member, effect));

@@ -34,8 +34,7 @@ internal static class KeyChase
     /// <summary>The operations from which a value is computed, also through variables. Conditions only choose among values.</summary>
     private static HashSet<IOperation> OriginsOf(IOperation value)
     {
-        var body = value;
-        while (body.Parent is not null) body = body.Parent;
+        var body = Values.Body.Around(value);
         var found = new HashSet<IOperation>();
         for (var open = new Stack<IOperation>([value]); open.Count > 0;)
         {
@@ -43,8 +42,8 @@ internal static class KeyChase
             if (!found.Add(operation)) continue;
             var sources = operation switch
             {
-                ILocalReferenceOperation { Local: var local } => body.Descendants().Select(other => SourceOf(local, other)),
-                IParameterReferenceOperation { Parameter: var given } => body.Descendants().Select(other => SourceOf(given, other)),
+                ILocalReferenceOperation { Local: var local } => body.AllGivenTo(local).Select(static given => SourceOf(given.Value)),
+                IParameterReferenceOperation { Parameter: var given } => [SequenceOf(given, operation)],
                 IConditionalOperation choice => [choice.WhenTrue, choice.WhenFalse],
                 _ => operation.ChildOperations,
             };
@@ -54,33 +53,27 @@ internal static class KeyChase
         return found;
     }
 
-    /// <summary>The value that an operation gives to a variable, if it does.</summary>
-    private static IOperation? SourceOf(ISymbol variable, IOperation operation)
+    /// <summary>What a variable's value is taken from, if the variable gets only a part of that.</summary>
+    private static IOperation? SourceOf(IOperation? given) => given switch
     {
-        return operation switch
-        {
-            IVariableDeclaratorOperation declarator when Is(declarator.Symbol) => declarator.Initializer,
-            IAssignmentOperation assignment when Names(assignment.Target) => assignment.Value,
-            IArgumentOperation { Parameter.RefKind: RefKind.Out } argument when Names(argument) => argument.Parent,
-            IForEachLoopOperation loop when loop.Locals.Any(Is) => loop.Collection,
-            IIsPatternOperation test when Names(test.Pattern) => test.Value,
-            ISwitchExpressionOperation choice when choice.Arms.Any(arm => arm.Locals.Any(Is)) => choice.Value,
-            IAnonymousFunctionOperation { Parent.Parent.Parent: IInvocationOperation call } lambda when lambda.Symbol.Parameters.Any(Is) =>
-                call.ChildOperations.First(),
-            _ => null,
-        };
+        IAssignmentOperation assignment => assignment.Value,
+        IArgumentOperation argument => argument.Parent,
+        IForEachLoopOperation loop => loop.Collection,
+        IIsPatternOperation test => test.Value,
+        ISwitchExpressionArmOperation { Parent: ISwitchExpressionOperation choice } => choice.Value,
+        IPatternOperation or IPropertySubpatternOperation => SourceOf(given.Parent),
+        ICaseClauseOperation => null,
+        _ => given,
+    };
 
-        bool Is(ISymbol? symbol) => SymbolEqualityComparer.Default.Equals(symbol, variable);
-
-        bool Names(IOperation target) => target switch
-        {
-            ILocalReferenceOperation reference => Is(reference.Local),
-            IDeclarationPatternOperation pattern => Is(pattern.DeclaredSymbol),
-            IRecursivePatternOperation pattern when Is(pattern.DeclaredSymbol) => true,
-            IMemberReferenceOperation or IArrayElementReferenceOperation => false,
-            _ => target.ChildOperations.Any(Names),
-        };
-    }
+    /// <summary>The receiver of the call that is given the lambda of this parameter.</summary>
+    private static IOperation? SequenceOf(IParameterSymbol parameter, IOperation? use) => use switch
+    {
+        null => null,
+        IAnonymousFunctionOperation { Parent.Parent.Parent: IInvocationOperation call } lambda
+            when SymbolEqualityComparer.Default.Equals(lambda.Symbol, parameter.ContainingSymbol) => call.ChildOperations.First(),
+        _ => SequenceOf(parameter, use.Parent),
+    };
 
     private static bool IsCollection(ITypeSymbol? type) => type is { SpecialType: not SpecialType.System_String }
         && (type.Name is "Span" or "ReadOnlySpan" or "Memory" or "ReadOnlyMemory"

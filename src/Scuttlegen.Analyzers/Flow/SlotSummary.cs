@@ -28,7 +28,7 @@ internal sealed class SlotSummary(IMethodSymbol slot, FlowTypes types)
     public bool Add(Callee member, FlowSummary flow)
     {
         var method = (IMethodSymbol)member.Symbol;
-        var told = Told(AutoProperties.SummaryOf(method) ?? flow, method);
+        var told = Told(AutoAccessors.SummaryOf(method) ?? flow, method);
         if (Summary.Covers(told))
             return false;
         Summary = Summary.Or(told);

@@ -137,7 +137,7 @@ internal sealed partial class SourceCalls(
         IMethodSymbol? constructed = null)
     {
         var target = (IMethodSymbol)callee.Symbol;
-        if (callee.Choice is null && target.AssociatedSymbol is IPropertySymbol property && AutoProperties.IsAuto(property))
+        if (callee.Choice is null && target.AssociatedSymbol is IPropertySymbol property && AutoProperties.HasNoBodies(property))
         {
             if (target.MethodKind == MethodKind.PropertyGet)
                 return state.Read(receiver, Slots.KeyOf(property));

@@ -33,7 +33,7 @@ internal sealed class Statics(Compilation compilation, Bodies bodies, Apis apis,
     /// <summary>Whether code outside this project can set a field or property, or change the collection in it.</summary>
     public static bool IsOpenToOthers(ISymbol member) => IsSettableFromOutside(member)
         || (IsPublic(member) && IsMutableCollection(FlowTypes.TypeOf(member))
-            && (member is IFieldSymbol || (member is IPropertySymbol property && AutoProperties.IsAuto(property))));
+            && (member is IFieldSymbol || (member is IPropertySymbol property && AutoProperties.HasNoBodies(property))));
 
     public static bool IsMutableCollection(ITypeSymbol? type) => FlowTypes.IsSequence(type) && MutableTypes.IsMutable(type!);
 
@@ -156,11 +156,8 @@ internal sealed class Statics(Compilation compilation, Bodies bodies, Apis apis,
         && !bodies.HasSource(asked) && !HandsOn(asked);
 
     // new List<T>(items), new Dictionary<TKey, TValue>(map)
-    private static bool IsCopying(ITypeSymbol? made) => made is INamedTypeSymbol
-    {
-        IsGenericType: true,
-        ContainingNamespace: { Name: "Generic", ContainingNamespace: { Name: "Collections", ContainingNamespace.Name: "System" } },
-    };
+    private static bool IsCopying(ITypeSymbol? made) =>
+        made is INamedTypeSymbol { IsGenericType: true } && made.IsIn("System.Collections.Generic");
 
     // AsEnumerable, and Cast to what it is, return the object itself.
     private bool HandsOn(ISymbol asked) => asked.Name.StartsWith("As", StringComparison.Ordinal) || asked.Name is "Cast"

@@ -35,7 +35,7 @@ internal sealed class ClaimedIdentityRule() : GuardRule(Descriptor)
             && !new Check(operation, operation, operation).RefusesMatch
                 ? (operation, flag)
                 : base.FindTrusted(operation, frame, reading);
-        return found is null || IsAuthorChecked(frame.Entry.Method, reading) ? null : found;
+        return found is null || IsAuthorChecked(frame, reading) ? null : found;
     }
 
     protected override IMemberReferenceOperation? FindTrusted(Check check, Frame frame, Reading reading)
@@ -59,14 +59,14 @@ internal sealed class ClaimedIdentityRule() : GuardRule(Descriptor)
         || MembersIn(check.Other, frame, reading).Any(static one => Privileged.IsMatch(one.Use.Member.Name));
 
     /// <summary>Whether a guard or verifier of the action, in the same class, asks who really sent it.</summary>
-    private static bool IsAuthorChecked(IMethodSymbol guard, Reading reading)
+    private static bool IsAuthorChecked(Frame frame, Reading reading)
     {
-        var action = guard.Parameters[1].Type;
-        return guard.ContainingType.GetMembers().OfType<IMethodSymbol>()
-            .Where(static method => Marks.Has(method, "GuardAttribute") || Marks.Has(method, "VerifierAttribute"))
+        var action = frame.Action!;
+        return frame.Entry.Method.ContainingType.GetMembers().OfType<IMethodSymbol>()
+            .Where(static method => Attributes.Has(method, Attributes.Guard) || Attributes.Has(method, Attributes.Verifier))
             .Where(method => method.Parameters.Any(parameter =>
                 action.AllInterfaces.Append(action).Contains(parameter.Type, SymbolEqualityComparer.Default)))
-            .Any(method => ReadsAuthor(reading.Values.FrameOf(method, reading.Cancellation), new(SymbolEqualityComparer.Default), reading));
+            .Any(method => ReadsAuthor(reading.FrameOf(method, frame), new(SymbolEqualityComparer.Default), reading));
     }
 
     private static bool ReadsAuthor(Frame? frame, HashSet<IMethodSymbol> seen, Reading reading) =>
@@ -76,6 +76,6 @@ internal sealed class ClaimedIdentityRule() : GuardRule(Descriptor)
                 IsOfRuntime(holder, "ReplayContext") || IsOfRuntime(holder, "Update"),
             IInvocationOperation { TargetMethod: { Name: "PersonOf" or "IsOwner" or "RoleOf", Parameters: [var asked] } }
                 when IsOfRuntime(asked.Type, "ReplayContext") => true,
-            _ => ReadsAuthor(reading.Values.Enter(operation, frame, reading.Cancellation), seen, reading),
+            _ => reading.CalleesOf(operation, frame).Any(callee => ReadsAuthor(callee, seen, reading)),
         });
 }

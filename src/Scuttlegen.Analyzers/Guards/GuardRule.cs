@@ -18,7 +18,7 @@ internal abstract class GuardRule(DiagnosticDescriptor descriptor) : ReducerRule
 
     public sealed override void Enter(Frame frame, Reading reading)
     {
-        if (frame.Entry.Method is not { Parameters: [_, var action, ..] } guard || IsRetired(guard) || IsTrusted(action.Type))
+        if (frame is not { Entry.Method: var guard, Action: { } action } || IsRetired(guard) || IsTrusted(action))
             return;
 
         foreach (var operation in frame.Body.Operations)
@@ -89,9 +89,9 @@ internal abstract class GuardRule(DiagnosticDescriptor descriptor) : ReducerRule
         guard.GetAttributes().SelectMany(static data => data.NamedArguments).Any(static argument => argument.Key == "Until");
 
     /// <summary>Whether the action stays on its device, or comes only from owners, such as the server.</summary>
-    private static bool IsTrusted(ITypeSymbol action) => Marks.Has(action, "LocalActionAttribute")
+    private static bool IsTrusted(ITypeSymbol action) => Attributes.Has(action, Attributes.LocalAction)
         || Subtypes.Bases(action).Concat(action.AllInterfaces).Append(action).SelectMany(static type => type.GetAttributes()).Any(data =>
-            IsOfRuntime(data.AttributeClass, "DispatchedByAttribute")
+            data.Is(Attributes.DispatchedBy)
             && data.ConstructorArguments is [{ Kind: TypedConstantKind.Enum } access]
             && access.Type!.GetMembers("Owner") is [IFieldSymbol owner] && Equals(owner.ConstantValue, access.Value));
 }

@@ -25,7 +25,7 @@ internal static class BackingFields
 
     private static bool IsDirect(IPropertySymbol property, Func<IPropertySymbol, IMethodSymbol?> accessorOf)
     {
-        if (Flow.AutoProperties.IsAuto(property))
+        if (AutoProperties.HasNoBodies(property))
             return true;
         var definition = property.OriginalDefinition;
         var accessor = accessorOf(definition.PartialImplementationPart ?? definition);

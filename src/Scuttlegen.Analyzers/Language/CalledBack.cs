@@ -57,7 +57,7 @@ internal static class CalledBack
         if (!bodies.IsOurs(type))
             return [];
         var own = new List<IMethodSymbol>();
-        for (var current = type; current is not null && bodies.IsOurs(current); current = current.BaseType)
+        foreach (var current in type.WithBases().TakeWhile(bodies.IsOurs))
         {
             foreach (var member in current.GetMembers())
             {
@@ -113,7 +113,7 @@ internal static class CalledBack
     {
         var method = call.TargetMethod;
         var owner = method.ContainingType;
-        if (owner.ContainingNamespace?.FullName() is not { } space || !space.StartsWith("System", StringComparison.Ordinal))
+        if (!owner.IsOfDotNet())
             return null;
         return (owner.Name, method.Name) switch
         {

@@ -50,7 +50,7 @@ internal static class CultureTypes
         seen ??= new HashSet<ITypeSymbol>(SymbolEqualityComparer.Default);
         if (!seen.Add(named))
             return false;
-        for (var current = named; current is { IsRecord: true }; current = current.BaseType)
+        foreach (var current in named.WithBases().TakeWhile(static part => part.IsRecord))
         {
             foreach (var member in current.GetMembers())
             {

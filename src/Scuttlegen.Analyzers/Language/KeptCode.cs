@@ -85,7 +85,7 @@ internal static class KeptCode
     {
         IFieldSymbol { AssociatedSymbol: null } field => IsCode(field.Type),
         IPropertySymbol { IsVirtual: false, IsAbstract: false, IsOverride: false, ContainingType: { IsRecord: false } owner } property =>
-            IsCode(property.Type) && AutoProperties.IsAuto(property)
+            IsCode(property.Type) && AutoProperties.HasNoBodies(property)
                 && !owner.AllInterfaces.Any(slot => !slot.GetMembers(property.Name).IsEmpty),
         _ => false,
     };

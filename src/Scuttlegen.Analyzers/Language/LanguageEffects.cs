@@ -90,7 +90,7 @@ internal static class LanguageEffects
     private static bool IsMessageOfHeldException(IOperation operation) =>
         operation is IPropertyReferenceOperation { Property.Name: nameof(Exception.Message), Instance: IPropertyReferenceOperation held }
         && held.Instance is IParameterReferenceOperation { Parameter: { Ordinal: 1, ContainingSymbol: var method } }
-        && State.Marks.Has(method, "ReducerAttribute");
+        && Attributes.Has(method, Attributes.Reducer);
 
     // Setting the default culture reads none. The rule on static state reports it.
     private static bool IsStaticWritten(ISymbol api, IOperation? operation) =>

@@ -1,37 +1,33 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Language;
 
 /// <summary>Variables that stand for one expression.</summary>
 internal static class Locals
 {
+    public static ISymbol? NamedBy(IOperation? operation) => operation switch
+    {
+        ILocalReferenceOperation reference => reference.Local,
+        IParameterReferenceOperation reference => reference.Parameter,
+        _ => null,
+    };
+
     /// <summary>What the variable is declared with, if it is never given anything else.</summary>
     public static IOperation? OnlyValueOf(ILocalReferenceOperation reference)
     {
-        IOperation? value = null;
-        foreach (var operation in reference.Root().Descendants())
-        {
-            switch (operation)
-            {
-                case IVariableDeclaratorOperation declarator when Is(declarator.Symbol):
-                    // Code that is being typed may use a variable in or before its declaration. Following that would never end.
-                    value = declarator.Syntax.Span.End <= reference.Syntax.SpanStart ? declarator.GetVariableInitializer()?.Value : null;
-                    break;
-                case ILocalReferenceOperation { Local: var local } use when Is(local) && IsWritten(use):
-                    return null;
-            }
-        }
+        if (Body.Around(reference).WritesOf(reference.Local).ToList() is not [IVariableDeclaratorOperation declarator])
+            return null;
 
-        return value;
-
-        bool Is(ILocalSymbol local) => SymbolEqualityComparer.Default.Equals(local, reference.Local);
+        // Code that is being typed may use a variable in or before its declaration. Following that would never end.
+        return declarator.Syntax.Span.End <= reference.Syntax.SpanStart ? declarator.GetVariableInitializer()?.Value : null;
     }
 
     /// <summary>All places that name a variable in the body around an operation.</summary>
-    public static IEnumerable<ILocalReferenceOperation> UsesOf(ILocalSymbol local, IOperation within) => within.Root().Descendants()
-        .OfType<ILocalReferenceOperation>().Where(use => SymbolEqualityComparer.Default.Equals(use.Local, local));
+    public static IEnumerable<ILocalReferenceOperation> UsesOf(ILocalSymbol local, IOperation within) =>
+        Body.Around(within).UsesOf(local).Cast<ILocalReferenceOperation>();
 
     /// <summary>The whole body that holds an operation.</summary>
     public static IOperation Root(this IOperation operation)
@@ -42,27 +38,14 @@ internal static class Locals
     }
 
     /// <summary>What is assigned to the variable, as far as it stands there. Of <c>count -= 2</c> that is the whole.</summary>
-    public static IEnumerable<IOperation> ValuesOf(ILocalReferenceOperation reference)
-    {
-        foreach (var operation in reference.Root().Descendants())
+    public static IEnumerable<IOperation> ValuesOf(ILocalReferenceOperation reference) => Body.Around(reference).WritesOf(reference.Local)
+        .Select(static write => write switch
         {
-            switch (operation)
-            {
-                case IVariableDeclaratorOperation declarator when Is(declarator.Symbol) && declarator.GetVariableInitializer() is { } first:
-                    yield return first.Value;
-                    break;
-                case ISimpleAssignmentOperation { Target: ILocalReferenceOperation target } assignment when Is(target.Local):
-                    yield return assignment.Value;
-                    break;
-                case ICompoundAssignmentOperation { Target: ILocalReferenceOperation target } when Is(target.Local):
-                case IIncrementOrDecrementOperation { Target: ILocalReferenceOperation stepped } when Is(stepped.Local):
-                    yield return operation;
-                    break;
-            }
-        }
-
-        bool Is(ILocalSymbol local) => SymbolEqualityComparer.Default.Equals(local, reference.Local);
-    }
+            IVariableDeclaratorOperation declarator => declarator.GetVariableInitializer()?.Value,
+            ISimpleAssignmentOperation { Target: ILocalReferenceOperation } assignment => assignment.Value,
+            _ => write is ICompoundAssignmentOperation or IIncrementOrDecrementOperation ? write : null,
+        })
+        .OfType<IOperation>();
 
     /// <summary>Whether all variables and parameters in the expression keep their first values.</summary>
     public static bool AreFixedIn(IOperation expression) => expression.DescendantsAndSelf().All(static part => part switch
@@ -73,32 +56,24 @@ internal static class Locals
     });
 
     /// <summary>Whether the body around the operation assigns to a parameter, or to a variable after its declaration.</summary>
-    public static bool IsWritten(ISymbol variable, IOperation within)
-    {
-        return within.Root().Descendants().Any(use => SymbolEqualityComparer.Default.Equals(NamedBy(use), variable) && IsWritten(use));
-
-        static ISymbol? NamedBy(IOperation use) => use switch
-        {
-            IParameterReferenceOperation reference => reference.Parameter,
-            ILocalReferenceOperation reference => reference.Local,
-            _ => null,
-        };
-    }
+    public static bool IsWritten(ISymbol variable, IOperation within) => Body.Around(within).UsesOf(variable).Any(IsWritten);
 
     /// <summary>Whether this use of a variable or member gives it a value.</summary>
-    public static bool IsWritten(IOperation use)
+    public static bool IsWritten(IOperation use) => WriterOf(use) is not null;
+
+    /// <summary>The operation that writes through this use. A <c>ref</c> expression has none, and stands for itself.</summary>
+    public static IOperation? WriterOf(IOperation use)
     {
         if (use.Syntax.Parent is RefExpressionSyntax)
-            return true;
+            return use;
         var target = use;
         while (target.Parent is ITupleOperation)
             target = target.Parent;
         return target.Parent switch
         {
-            IAssignmentOperation assignment => assignment.Target == target,
-            IIncrementOrDecrementOperation => true,
-            IArgumentOperation argument => argument.Parameter?.RefKind is RefKind.Ref or RefKind.Out,
-            _ => false,
+            IAssignmentOperation assignment when assignment.Target == target => assignment,
+            IIncrementOrDecrementOperation or IArgumentOperation { Parameter.RefKind: RefKind.Ref or RefKind.Out } => target.Parent,
+            _ => null,
         };
     }
 }

@@ -31,7 +31,7 @@ internal static class MemberValues
     private static ImmutableArray<IOperation>? Find(ISymbol member, Bodies bodies, Compilation compilation)
     {
         if (member.IsStatic || !bodies.HasSource(member) || member is not (IFieldSymbol { IsConst: false } or IPropertySymbol)
-            || (member is IPropertySymbol property && (property.IsVirtual || property.IsOverride || !AutoProperties.IsAuto(property))))
+            || (member is IPropertySymbol property && (property.IsVirtual || property.IsOverride || !AutoProperties.HasNoBodies(property))))
             return null;
         var values = ImmutableArray.CreateBuilder<IOperation>();
         var isFolded = false;

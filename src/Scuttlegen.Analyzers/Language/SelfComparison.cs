@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.Flow;
@@ -174,17 +175,9 @@ internal sealed class SelfComparison
         { SpecialType: not SpecialType.None and not SpecialType.System_Nullable_T } primitive => primitive.IsValueType || primitive.SpecialType == SpecialType.System_String,
         { TypeKind: TypeKind.Enum } => true,
         // Of the platform's own types those that are numbers, names and times; vectors and matrices hold floating-point numbers, spans and immutable arrays ask for identity.
-        INamedTypeSymbol type when IsOfPlatform(type) => type.Name is "Guid" or "DateTimeOffset" or "DateOnly" or "TimeOnly" or "TimeSpan" or "Int128" or "UInt128" or "BigInteger" or "Rune" or "Index" or "Version",
+        INamedTypeSymbol type when Namespaces.IsOfDotNet(type) => type.Name is "Guid" or "DateTimeOffset" or "DateOnly" or "TimeOnly" or "TimeSpan" or "Int128" or "UInt128" or "BigInteger" or "Rune" or "Index" or "Version",
         _ => binary.OperatorMethod is { ContainingType.SpecialType: SpecialType.None } method && IsExactOperator(method),
     };
-
-    private static bool IsOfPlatform(INamedTypeSymbol type)
-    {
-        var outermost = type.ContainingNamespace;
-        while (outermost is { IsGlobalNamespace: false, ContainingNamespace.IsGlobalNamespace: false })
-            outermost = outermost.ContainingNamespace;
-        return outermost is { Name: "System" };
-    }
 
     /// <summary>One of another assembly is taken at its word, one of ours at its source. What the compiler writes for records compares each member by its own <c>Equals</c>.</summary>
     private bool IsExactOperator(IMethodSymbol method)
@@ -208,7 +201,7 @@ internal sealed class SelfComparison
             case INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable:
                 return IsComparedByValue(nullable.TypeArguments[0], levels);
             case INamedTypeSymbol named when named.IsRecord || (named.IsValueType && named.Locations.Any(static location => location.IsInSource)):
-                for (INamedTypeSymbol? current = named; current is { SpecialType: SpecialType.None }; current = current.BaseType)
+                foreach (var current in named.WithOrdinaryBases())
                 {
                     if (current.GetMembers().OfType<IFieldSymbol>().Any(field => !field.IsStatic && !IsComparedByValue(field.Type, levels - 1)))
                         return false;
@@ -225,44 +218,21 @@ internal sealed class SelfComparison
     /// <summary>What all assignments to the variable come to, if that is all that happens to it.</summary>
     private object? ValueOf(ILocalSymbol local)
     {
-        object? value = null;
-        foreach (var part in _scope?.Descendants() ?? [])
-        {
-            if (IsSetOtherwise(part, local))
-                return null;
-            var assigned = part switch
+        // A pattern, an out argument or a deconstruction gives its variable a value that is not known.
+        if (_scope is null || local.DeclaringSyntaxReferences[0].GetSyntax() is not VariableDeclaratorSyntax)
+            return null;
+        var values = Values.Body.Around(_scope).WritesOf(local)
+            .Where(write => _scope.Syntax.Contains(write.Syntax))
+            .Select(static write => write switch
             {
-                IVariableDeclaratorOperation declarator when SymbolEqualityComparer.Default.Equals(declarator.Symbol, local) => declarator.GetVariableInitializer()?.Value,
-                ISimpleAssignmentOperation { Target: ILocalReferenceOperation target } assignment when SymbolEqualityComparer.Default.Equals(target.Local, local) => assignment.Value,
-                IAssignmentOperation { Target: ILocalReferenceOperation target } other when SymbolEqualityComparer.Default.Equals(target.Local, local) => other,
-                _ => null,
-            };
-            if (assigned is null)
-                continue;
-            // x = x + 1 would ask for itself.
-            var found = assigned.DescendantsAndSelf().Any(inner => inner is ILocalReferenceOperation reference && SymbolEqualityComparer.Default.Equals(reference.Local, local)) ? null : Evaluate(assigned);
-            if (found is null || (value is not null && !value.Equals(found)))
-                return null;
-            value = found;
-        }
-
-        return value;
+                IVariableDeclaratorOperation declarator => declarator.GetVariableInitializer()?.Value,
+                ISimpleAssignmentOperation { Target: ILocalReferenceOperation } assignment => assignment.Value,
+                _ => write,
+            })
+            .OfType<IOperation>()
+            .Select(value => Values.Body.Mentions(value, local) ? null : Evaluate(value));
+        return values.Distinct().ToList() is [var only] ? only : null;
     }
-
-    /// <summary>Whether the variable is counted up, handed out to be written, taken apart into, matched or referred to.</summary>
-    private static bool IsSetOtherwise(IOperation part, ILocalSymbol local) => part switch
-    {
-        IDeclarationPatternOperation pattern => SymbolEqualityComparer.Default.Equals(pattern.DeclaredSymbol, local),
-        IRecursivePatternOperation pattern => SymbolEqualityComparer.Default.Equals(pattern.DeclaredSymbol, local),
-        IListPatternOperation pattern => SymbolEqualityComparer.Default.Equals(pattern.DeclaredSymbol, local),
-        ILocalReferenceOperation reference when SymbolEqualityComparer.Default.Equals(reference.Local, local) => reference.Parent switch
-        {
-            IIncrementOrDecrementOperation or IAddressOfOperation or IDeclarationExpressionOperation or ITupleOperation or IDeconstructionAssignmentOperation or IArgumentOperation { Parameter.RefKind: not RefKind.None } => true,
-            IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol.RefKind: not RefKind.None } } or IConditionalOperation { IsRef: true } or ISimpleAssignmentOperation { IsRef: true } => true,
-            _ => false,
-        },
-        _ => false,
-    };
 
     private bool IsThere(IOperation operand) => _areThere && _equal.Exists(pair => LoopUpdates.IsSame(pair.Left, operand) || LoopUpdates.IsSame(pair.Right, operand));
 

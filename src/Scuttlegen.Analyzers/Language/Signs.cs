@@ -132,32 +132,31 @@ internal static class Signs
     {
         bool Never(IOperation value) => IsNeverNegative(value, way.Next) || (orMissing && IsSearch(value));
         var isDeclared = false;
-        foreach (var operation in reference.Root().Descendants())
+        foreach (var operation in Values.Body.Around(reference).WritesOf(local))
         {
             switch (operation)
             {
-                case IVariableDeclaratorOperation declarator when Same(declarator.Symbol, local):
+                case IVariableDeclaratorOperation declarator:
                     var initializer = declarator.Initializer ?? (declarator.Parent as IVariableDeclarationOperation)?.Initializer;
                     if (initializer is not null ? !Never(initializer.Value) : declarator.Parent is IForEachLoopOperation)
                         return false;
                     isDeclared = true;
                     break;
-                case ICompoundAssignmentOperation { Target: ILocalReferenceOperation target } compound when Same(target.Local, local):
+                case ICompoundAssignmentOperation compound:
                     var keepsSign = compound.OperatorKind
                         is BinaryOperatorKind.Add or BinaryOperatorKind.Multiply or BinaryOperatorKind.Divide;
                     if (orMissing || !keepsSign || !IsNeverNegative(compound.Value, way.Next))
                         return false;
                     break;
-                case ISimpleAssignmentOperation { Target: ILocalReferenceOperation target } assignment when Same(target.Local, local):
+                case ISimpleAssignmentOperation assignment:
                     if (!Never(assignment.Value))
                         return false;
                     break;
-                case IIncrementOrDecrementOperation { Target: ILocalReferenceOperation target } step when Same(target.Local, local):
+                case IIncrementOrDecrementOperation step:
                     if (step.Kind == OperationKind.Decrement)
                         return false;
                     break;
-                case IArgumentOperation { Parameter.RefKind: RefKind.Ref or RefKind.Out, Value: ILocalReferenceOperation target } when Same(target.Local, local):
-                case IDeconstructionAssignmentOperation deconstruction when deconstruction.Target.DescendantsAndSelf().OfType<ILocalReferenceOperation>().Any(target => Same(target.Local, local)):
+                case IArgumentOperation or IDeconstructionAssignmentOperation:
                     return false;
             }
         }

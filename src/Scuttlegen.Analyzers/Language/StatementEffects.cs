@@ -88,7 +88,7 @@ internal static class StatementEffects
 
     private static bool HasFinalizer(INamedTypeSymbol type)
     {
-        for (var current = type; current is { SpecialType: not SpecialType.System_Object }; current = current.BaseType)
+        foreach (var current in type.WithOrdinaryBases())
         {
             if (current.DeclaringSyntaxReferences.Length > 0
                 && current.GetMembers(WellKnownMemberNames.DestructorName).Any(static member =>

@@ -22,14 +22,9 @@ internal sealed class AccessReplacedRule() : ReducerRule(Descriptor, needsCrdts:
 
     public static bool IsAccess(ITypeSymbol? type) => type is { Name: "AccessControl", ContainingNamespace.Name: "Scuttlegen" };
 
-    public static IPropertySymbol? MemberOf(ITypeSymbol? state)
-    {
-        if (state is null)
-            return null;
-
-        var declared = state.GetMembers().OfType<IPropertySymbol>().FirstOrDefault(IsSlice);
-        return declared ?? MemberOf(state.BaseType);
-    }
+    public static IPropertySymbol? MemberOf(ITypeSymbol? state) => state is null
+        ? null
+        : StoreSymbols.PropertiesOf(state).FirstOrDefault(static member => member.SetMethod is not null && IsAccess(member.Type));
 
     /// <summary>The expression for the roles that a reducer or migration gets, if it gets any.</summary>
     public static string? IncomingOf(IMethodSymbol method)
@@ -50,7 +45,7 @@ internal sealed class AccessReplacedRule() : ReducerRule(Descriptor, needsCrdts:
             return;
         if (IncomingOf(method) is not { } incoming)
             return;
-        if (Marks.IsForOldLogs(method))
+        if (Reducers.IsForOldLogs(method))
             return;
 
         var member = MemberOf(method.ReturnType)?.Name;
@@ -72,8 +67,4 @@ internal sealed class AccessReplacedRule() : ReducerRule(Descriptor, needsCrdts:
             }
         }
     }
-
-    private static bool IsSlice(IPropertySymbol member) =>
-        member is { IsStatic: false, SetMethod: not null }
-        && IsAccess(member.Type);
 }

@@ -25,19 +25,42 @@ internal sealed class ActionIndexRule() : ReducerRule(Descriptor, needsCrdts: fa
 
     public override void Enter(Frame frame, Reading reading)
     {
-        if (!Marks.IsForSharedUpdates(frame.Entry.Method))
+        if (!Reducers.IsForSharedUpdates(frame.Entry.Method))
             return;
         if (IsInListMethod(frame, reading))
             return;
 
         var lists = new HashSet<ISymbol>(SymbolEqualityComparer.Default);
-        foreach (var index in frame.Body.Operations.OfType<IArgumentOperation>().Where(SelectsItem))
+        foreach (var (index, use) in frame.Body.Operations.SelectMany(operation => IndexesIn(operation, frame)))
         {
-            if ((reading.RootsOf(index.Value, frame) & ~Roots.Fresh) != Roots.Action)
+            if ((reading.RootsOf(index, frame) & ~Roots.Fresh) != Roots.Action)
                 continue;
-            if (ListOf(index.Parent!, frame, reading, []) is { } list && lists.Add(list) && IsRearranged(list, frame.Entry.Method, reading))
-                reading.Report(index.Value, frame, list);
+            if (ListOf(use, frame, reading, []) is { } list && lists.Add(list) && IsRearranged(list, frame, reading))
+                reading.Report(index, frame, list);
         }
+    }
+
+    /// <summary>The values by which an operation selects an item, each with the call or indexer that works on the list.</summary>
+    private static IEnumerable<(IOperation Index, IOperation Use)> IndexesIn(IOperation operation, Frame frame) => operation switch
+    {
+        IArgumentOperation argument when SelectsItem(argument) => [(argument.Value, argument.Parent!)],
+        IInvocationOperation { TargetMethod.Name: "Where" or "Select" } query =>
+            ComparedWithPosition(query).Where(_ => frame.Pass.Includes(8)).Select(index => (index, (IOperation)query)),
+        _ => [],
+    };
+
+    // As in 'Where((_, i) => i != action.Row)'.
+    private static IEnumerable<IOperation> ComparedWithPosition(IInvocationOperation query)
+    {
+        var function = query.Arguments is [_, { Value: IDelegateCreationOperation made }] ? made.Target : null;
+        if (function is not IAnonymousFunctionOperation { Symbol.Parameters: [_, var position] } || !query.TargetMethod.IsOfDotNet())
+            return [];
+        return function.Descendants().OfType<IBinaryOperation>()
+            .Where(static test => test.OperatorKind is BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals)
+            .Select(test => IsPosition(test.LeftOperand) ? test.RightOperand : IsPosition(test.RightOperand) ? test.LeftOperand : null)
+            .OfType<IOperation>();
+
+        bool IsPosition(IOperation operand) => SymbolEqualityComparer.Default.Equals(Language.Locals.NamedBy(operand), position);
     }
 
     // The caller's frame checks a call of the user's own list type. Inside that type, all lists would seem to be the same member.
@@ -49,7 +72,9 @@ internal sealed class ActionIndexRule() : ReducerRule(Descriptor, needsCrdts: fa
 
     // SCUT4010 reports indexes into CRDTs.
     private static bool SelectsItem(IArgumentOperation argument) =>
-        argument.Parameter is { Name: "index", ContainingSymbol.Name: "RemoveAt" or "RemoveRange" or "SetItem" or "ElementAt" or "this[]" }
+        argument.Parameter is { Name: "index", ContainingSymbol: var member }
+        && (member.Name is "RemoveAt" or "RemoveRange" or "SetItem" or "ElementAt" or "this[]"
+            || (member is IMethodSymbol method && KnownCollections.IsUpdate(method)))
         && !CrdtTypes.IsInLibrary(argument.Parameter.ContainingType);
 
     /// <summary>The member of the state on which an operation works, also through copies such as <c>ToBuilder()</c>.</summary>
@@ -68,16 +93,18 @@ internal sealed class ActionIndexRule() : ReducerRule(Descriptor, needsCrdts: fa
     }
 
     // The cells of a game board stay in their places.
-    private static bool IsRearranged(ISymbol list, IMethodSymbol reducer, Reading reading) => Marks.ReducersIn(reading.Compilation)
-        .Where(other => SymbolEqualityComparer.Default.Equals(other.ReturnType, reducer.ReturnType) && Marks.IsForSharedUpdates(other))
-        .Select(other => reading.Values.FrameOf(other, reading.Cancellation))
+    private static bool IsRearranged(ISymbol list, Frame current, Reading reading) => Reducers.In(reading.Compilation)
+        .Where(other => SymbolEqualityComparer.Default.Equals(other.ReturnType, current.Entry.Method.ReturnType))
+        .Where(Reducers.IsForSharedUpdates)
+        .Select(other => reading.FrameOf(other, current))
         .OfType<Frame>()
-        .SelectMany(entry => reading.CallsFrom(entry).Select(static call => call.Frame).Prepend(entry).Distinct())
-        .SelectMany(frame => frame.Body.Operations.Where(MovesItems).Select(change => ListOf(change, frame, reading, [])))
+        .SelectMany(entry => reading.FramesFrom(entry, statesSince: 7))
+        .SelectMany(frame => frame.Body.Operations.Where(one => MovesItems(one, frame)).Select(one => ListOf(one, frame, reading, [])))
         .Contains(list, SymbolEqualityComparer.Default);
 
-    private static bool MovesItems(IOperation operation) => operation switch
+    private static bool MovesItems(IOperation operation, Frame frame) => operation switch
     {
+        IInvocationOperation { TargetMethod.Name: "Where" } query => ComparedWithPosition(query).Any() && frame.Pass.Includes(8),
         IInvocationOperation call => call.TargetMethod.Name
             is "Add" or "AddRange" or "Append" or "Prepend" or "Insert" or "InsertRange"
             or "Remove" or "RemoveAt" or "RemoveAll" or "RemoveRange" or "Sort" or "Reverse",

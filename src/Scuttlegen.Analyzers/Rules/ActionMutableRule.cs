@@ -33,7 +33,7 @@ public sealed class ActionMutableRule : DiagnosticAnalyzer
     private static void AnalyzeMember(SymbolAnalysisContext context)
     {
         var member = context.Symbol;
-        if (!Marks.Has(member.ContainingType, "GossipActionAttribute") || Storage.TypeOf(member) is not { } type)
+        if (!Attributes.Has(member.ContainingType, Attributes.Action) || Storage.TypeOf(member) is not { } type)
             return;
         if (MutableTypes.FindInAction(type) is { } mutable)
             Report(context, $"holds a {mutable.Type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)}, which can be changed", "use " + mutable.Instead);

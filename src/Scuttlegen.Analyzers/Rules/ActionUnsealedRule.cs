@@ -38,7 +38,7 @@ public sealed class ActionUnsealedRule : DiagnosticAnalyzer
             return;
         foreach (var data in type.GetAttributes())
         {
-            if (!Marks.Is(data, "GossipActionAttribute"))
+            if (!data.Is(Attributes.Action))
                 continue;
             // The part that carries the attribute is the user's; another may be generated.
             var marked = data.ApplicationSyntaxReference?.GetSyntax(context.CancellationToken).FirstAncestorOrSelf<TypeDeclarationSyntax>();

@@ -21,7 +21,7 @@ internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: 
 
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {
-        if (operation is not IInvocationOperation { TargetMethod: var method } call || Marks.IsForOldLogs(frame.Method))
+        if (operation is not IInvocationOperation { TargetMethod: var method } call || Reducers.IsForOldLogs(frame.Entry.Method))
             return;
         var isWith = method.Name == "With" && CrdtTypes.IsState(method.ContainingType);
         var isUpdate = method.Name == "Update" && CrdtTypes.IsInLibrary(ContextForms.Resolve(method).ContainingType);
@@ -34,7 +34,7 @@ internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: 
 
     private static bool IsChain(IOperation change) =>
         change is IInvocationOperation call && CrdtTypes.IsMutation(call.Type)
-        && CrdtTypes.ReceiverOf(call) is { } receiver
+        && CrdtCalls.ReceiverOf(call) is { } receiver
         && ValuesOf(receiver).Any(static earlier => earlier is IInvocationOperation && CrdtTypes.IsMutation(earlier.Type));
 
     /// <summary>The operations whose results an expression may have, or a lambda may return.</summary>

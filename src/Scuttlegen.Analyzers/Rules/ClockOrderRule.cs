@@ -30,14 +30,14 @@ public sealed class ClockOrderRule : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.Analyze);
         context.RegisterCompilationStartAction(static start =>
         {
-            if (CrdtTypes.In(start.Compilation) is not null)
+            if (CrdtTypes.AreIn(start.Compilation))
                 start.RegisterSymbolAction(Analyze, SymbolKind.NamedType);
         });
     }
 
     private static void Analyze(SymbolAnalysisContext context)
     {
-        var store = context.Symbol.GetAttributes().FirstOrDefault(static data => Marks.Is(data, "GossipStoreAttribute"));
+        var store = context.Symbol.GetAttributes().FirstOrDefault(static data => data.Is(Attributes.Store));
         if (store is null || HasChosenItsOrder(store))
             return;
         if (AuthorityStores.StatesOf(store).Take(1).SelectMany(HeldTypes.In).FirstOrDefault(CrdtTypes.IsLastWriterWins) is not { } held)

@@ -49,5 +49,5 @@ public sealed class CommutationHintRule : DiagnosticAnalyzer
         }
     }
 
-    private static bool IsLocal(ITypeSymbol action) => action.GetAttributes().Any(data => Entry.IsOurs(data.AttributeClass, "LocalActionAttribute"));
+    private static bool IsLocal(ITypeSymbol action) => Attributes.Has(action, Attributes.LocalAction);
 }

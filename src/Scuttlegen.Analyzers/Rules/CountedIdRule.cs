@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.Entries;
 using Scuttlegen.Analyzers.Language;
 using Scuttlegen.Analyzers.State;
@@ -28,11 +29,11 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
     public override void Enter(Frame frame, Reading reading)
     {
         var reducer = frame.Entry.Method;
-        if (!Marks.IsForSharedUpdates(reducer))
+        if (!Reducers.IsForSharedUpdates(reducer))
             return;
         foreach (var id in frame.Body.Operations.Select(operation => IdIn(operation, reducer.ReturnType)).OfType<IOperation>())
         {
-            if (CounterOf(id, frame, reading, []) is { } counter && FindActionWith(id.Type, reducer, reading) is { } action)
+            if (CounterOf(id, frame, reading, []) is { } counter && FindActionWith(id.Type, frame, reading) is { } action)
                 reading.Report(Variables.Resolve(id), frame, counter, action.Name);
         }
     }
@@ -41,6 +42,8 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
     private static IOperation? IdIn(IOperation operation, ITypeSymbol state) => operation switch
     {
         IArgumentOperation { Parent: IObjectCreationOperation, Parameter: { } parameter } given when IsId(parameter, state) => given.Value,
+        IArgumentOperation { Parent: IInvocationOperation { TargetMethod.MethodKind: MethodKind.Constructor }, Parameter: { } next } given
+            when IsId(next, state) => given.Value,
         IArgumentOperation { Parameter.Name: "key", Parent: { } use } given when AddsEntry(use) => given.Value,
         ISimpleAssignmentOperation { Target: IMemberReferenceOperation target } given when IsId(target.Member, state) => given.Value,
         _ => null,
@@ -60,15 +63,27 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
         foreach (var (source, inner) in reading.SourcesOf(value, frame).Where(found => seen.Add(found.Operation)))
         {
             var counted = source is IBinaryOperation sum && IsSuccessor(sum) ? sum.LeftOperand : source;
-            var name = (counted as IMemberReferenceOperation)?.Member.Name ?? (counted as IInvocationOperation)?.TargetMethod.Name;
+            var name = NameOf(counted);
             if (name is not null && (counted != source || IsCounter(counted, name)) && reading.RootsOf(counted, inner).HasFlag(Roots.State))
                 return name;
             if (PartsOf(source).Select(part => CounterOf(part, inner, reading, seen)).OfType<string>().FirstOrDefault() is { } inPart)
                 return inPart;
+            if (counted != source && IdBehind(counted, inner, reading) is { } last && frame.Pass.Includes(8))
+                return last;
         }
 
         return null;
     }
+
+    private static string? NameOf(IOperation value) =>
+        (value as IMemberReferenceOperation)?.Member.Name ?? (value as IInvocationOperation)?.TargetMethod.Name;
+
+    // As in '(Items.LastOrDefault()?.Id ?? 0) + 1'.
+    private static string? IdBehind(IOperation value, Frame frame, Reading reading) => reading.SourcesOf(value, frame)
+        .Where(static source => NameOf(source.Operation)?.EndsWith("Id", StringComparison.Ordinal) == true)
+        .Where(source => reading.RootsOf(source.Operation, source.Frame).HasFlag(Roots.State))
+        .Select(static source => NameOf(source.Operation))
+        .FirstOrDefault();
 
     private static bool IsSuccessor(IBinaryOperation sum) =>
         sum is { OperatorKind: BinaryOperatorKind.Add, RightOperand.ConstantValue.Value: 1 or 1L or 1U or 1UL };
@@ -94,12 +109,21 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
     };
 
     // A number that no other action can carry is only shown, and may change.
-    private static ITypeSymbol? FindActionWith(ITypeSymbol? id, IMethodSymbol reducer, Reading reading) =>
-        Marks.ReducersIn(reading.Compilation)
-            .Where(other => Marks.IsForSharedUpdates(other) && !SymbolEqualityComparer.Default.Equals(other, reducer))
+    private static ITypeSymbol? FindActionWith(ITypeSymbol? id, Frame frame, Reading reading)
+    {
+        var reducer = frame.Entry.Method;
+        var reducers = Reducers.In(reading.Compilation)
+            .Where(Reducers.IsForSharedUpdates)
             .Where(other => SymbolEqualityComparer.Default.Equals(other.ReturnType, reducer.ReturnType))
-            .Select(static other => other.Parameters[1].Type)
-            .FirstOrDefault(action => MemberTypesOf(action).Any(member => Carries(member, id)));
+            .ToLookup(other => SymbolEqualityComparer.Default.Equals(other, reducer), static other => other.Parameters[1].Type);
+
+        // A reducer of an interface also takes the other actions, but they can be told from this one only in an implementation.
+        var wide = reducers[false].Concat(reducers[true].Where(own => !SymbolEqualityComparer.Default.Equals(own, frame.Action)));
+        var implementations = wide.OfType<INamedTypeSymbol>().Where(static type => type.IsAbstract)
+            .SelectMany(Dispatch.For(reading.Compilation).TypesBelow)
+            .Where(type => !SymbolEqualityComparer.Default.Equals(type, frame.Action) && frame.Pass.Includes(8));
+        return reducers[false].Concat(implementations).FirstOrDefault(action => MemberTypesOf(action).Any(member => Carries(member, id)));
+    }
 
     private static IEnumerable<ITypeSymbol> MemberTypesOf(ITypeSymbol action) => action.GetMembers()
         .Where(static member => member is { IsStatic: false, Kind: SymbolKind.Property or SymbolKind.Field })

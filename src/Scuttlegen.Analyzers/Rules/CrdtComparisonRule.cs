@@ -33,23 +33,23 @@ public sealed class CrdtComparisonRule : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterCompilationStartAction(start =>
         {
-            if (CrdtTypes.In(start.Compilation) is not { } crdts || EntryPoints.For(start.Compilation) is not { } entries)
+            if (!CrdtTypes.AreIn(start.Compilation) || EntryPoints.For(start.Compilation) is not { } entries)
                 return;
             // By syntax, and looked at more closely where it may be: or every body of the program would be turned into operations for this rule.
-            start.RegisterSyntaxNodeAction(node => AnalyzeOperator(node, crdts, entries), SyntaxKind.EqualsExpression, SyntaxKind.NotEqualsExpression);
-            start.RegisterSyntaxNodeAction(node => AnalyzeCall(node, crdts, entries), SyntaxKind.InvocationExpression);
+            start.RegisterSyntaxNodeAction(node => AnalyzeOperator(node, entries), SyntaxKind.EqualsExpression, SyntaxKind.NotEqualsExpression);
+            start.RegisterSyntaxNodeAction(node => AnalyzeCall(node, entries), SyntaxKind.InvocationExpression);
         });
     }
 
-    private static void AnalyzeOperator(SyntaxNodeAnalysisContext context, CrdtTypes crdts, EntryPoints entries)
+    private static void AnalyzeOperator(SyntaxNodeAnalysisContext context, EntryPoints entries)
     {
         var syntax = (BinaryExpressionSyntax)context.Node;
         if (syntax.Left is not LiteralExpressionSyntax && syntax.Right is not LiteralExpressionSyntax
             && context.SemanticModel.GetOperation(syntax, context.CancellationToken) is IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals, OperatorMethod: null } comparison)
-            Compare(context, comparison.LeftOperand, comparison.RightOperand, crdts, entries);
+            Compare(context, comparison.LeftOperand, comparison.RightOperand, entries);
     }
 
-    private static void AnalyzeCall(SyntaxNodeAnalysisContext context, CrdtTypes crdts, EntryPoints entries)
+    private static void AnalyzeCall(SyntaxNodeAnalysisContext context, EntryPoints entries)
     {
         var name = ((InvocationExpressionSyntax)context.Node).Expression switch
         {
@@ -63,17 +63,17 @@ public sealed class CrdtComparisonRule : DiagnosticAnalyzer
                 TargetMethod: { Name: nameof(ReferenceEquals), ContainingType.SpecialType: SpecialType.System_Object },
                 Arguments: [var left, var right],
             })
-            Compare(context, left.Value, right.Value, crdts, entries, isMeant: true);
+            Compare(context, left.Value, right.Value, entries, isMeant: true);
     }
 
-    private static void Compare(SyntaxNodeAnalysisContext context, IOperation left, IOperation right, CrdtTypes crdts, EntryPoints entries, bool isMeant = false)
+    private static void Compare(SyntaxNodeAnalysisContext context, IOperation left, IOperation right, EntryPoints entries, bool isMeant = false)
     {
         isMeant |= IsCast(left) || IsCast(right);
         var (one, other) = (Unconverted(left).Type, Unconverted(right).Type);
-        if (one is not { IsValueType: false } || other is not { IsValueType: false } || !crdts.IsCrdt(one) || !crdts.IsCrdt(other))
+        if (one is not { IsValueType: false } || other is not { IsValueType: false } || !CrdtTypes.IsCrdt(one) || !CrdtTypes.IsCrdt(other))
             return;
         // A CRDT's own code may well ask first whether it is given itself, and a view whether it has to be drawn again.
-        if (crdts.IsCrdt(context.ContainingSymbol?.ContainingType) || (isMeant && !(context.ContainingSymbol is IMethodSymbol method && entries.KindOf(method) is not null)))
+        if (CrdtTypes.IsCrdt(context.ContainingSymbol?.ContainingType) || (isMeant && !(context.ContainingSymbol is IMethodSymbol method && entries.KindOf(method) is not null)))
             return;
         context.Report(Diagnostic.Create(Descriptor, context.Node.GetLocation(), one.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)));
     }

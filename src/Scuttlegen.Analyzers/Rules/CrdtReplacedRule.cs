@@ -37,7 +37,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
         {
             case IWithOperation { Initializer: { } initializer } copy when FindReplaced(initializer, frame, reading) is { Count: > 0 } replaced:
                 // Asked last: what states are made of takes the whole compilation.
-                if (IsOfState(copy.Operand, frame, reading) && reading.States.Contains(copy.Type))
+                if (!GetsOwnId(initializer) && IsOfState(copy.Operand, frame, reading) && reading.States.Contains(copy.Type))
                     Report(replaced, frame, reading);
                 break;
             case IReturnOperation { Kind: OperationKind.Return, ReturnedValue: { } value } when frame.Caller is null && frame.Body.Returned.Contains(value):
@@ -45,6 +45,10 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
                 break;
         }
     }
+
+    // A copy with another id is a new item.
+    private static bool GetsOwnId(IObjectOrCollectionInitializerOperation copy) =>
+        copy.Initializers.Any(static entry => entry is IAssignmentOperation { Target: IMemberReferenceOperation { Member.Name: "Id" } });
 
     // A new object in the state has no CRDTs yet that could be lost, and what is made from one is as new.
     private static bool IsOfState(IOperation operand, Frame frame, Reading reading) =>
@@ -56,7 +60,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
         var replaced = new List<(ISymbol, IOperation)>();
         foreach (var each in initializer.Initializers)
         {
-            if (each is ISimpleAssignmentOperation { Target: IMemberReferenceOperation { Member: var member, Type: var type }, Value: var value } && reading.Crdts!.IsCrdt(type) && IsForeign(member, value, frame, reading))
+            if (each is ISimpleAssignmentOperation { Target: IMemberReferenceOperation { Member: var member, Type: var type }, Value: var value } && CrdtTypes.IsCrdt(type) && IsForeign(member, value, frame, reading))
                 replaced.Add((member, value));
         }
 
@@ -68,7 +72,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
     {
         if (frame.Method.Parameters is not [var state, ..])
             return;
-        if (reading.Crdts!.IsCrdt(state.Type))
+        if (CrdtTypes.IsCrdt(state.Type))
         {
             if (OriginOf(value, frame, null, reading, MaxDepth) == Origin.Foreign)
                 reading.Report(value, frame, state.Type.Name);
@@ -81,7 +85,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
                 continue;
             foreach (var argument in creation.Arguments)
             {
-                if (argument is { ArgumentKind: ArgumentKind.Explicit, Parameter: { } parameter } && reading.Crdts.IsCrdt(parameter.Type) && MemberOf(state.Type, parameter) is { } member
+                if (argument is { ArgumentKind: ArgumentKind.Explicit, Parameter: { } parameter } && CrdtTypes.IsCrdt(parameter.Type) && MemberOf(state.Type, parameter) is { } member
                     && IsForeign(member, argument.Value, inner, reading))
                     reading.Report(argument.Value, inner, member);
             }
@@ -125,7 +129,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
     }
 
     private static bool IsStep(IOperation source, IOperation value) =>
-        value is ILocalReferenceOperation local && source is IInvocationOperation call && CrdtTypes.ReceiverOf(call) is { } receiver
+        value is ILocalReferenceOperation local && source is IInvocationOperation call && CrdtCalls.ReceiverOf(call) is { } receiver
         && receiver.DescendantsAndSelf().Any(each => each is ILocalReferenceOperation other && SymbolEqualityComparer.Default.Equals(other.Local, local.Local));
 
     private static Origin OriginOfSource(IOperation source, Frame frame, ISymbol? member, Reading reading, int depth)
@@ -147,8 +151,8 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
                     return Origin.Unknown;
                 if (SymbolEqualityComparer.Default.Equals(reference.Member.OriginalDefinition, member.OriginalDefinition))
                     return Origin.Own;
-                return roots == Roots.State && reading.Crdts!.IsCrdt(reference.Type) ? Origin.Foreign : Origin.Unknown;
-            case IInvocationOperation call when reading.Crdts!.IsOperation(call.TargetMethod) && CrdtTypes.ReceiverOf(call) is { } receiver:
+                return roots == Roots.State && CrdtTypes.IsCrdt(reference.Type) ? Origin.Foreign : Origin.Unknown;
+            case IInvocationOperation call when CrdtCalls.IsOperation(call.TargetMethod) && CrdtCalls.ReceiverOf(call) is { } receiver:
                 var origin = OriginOf(receiver, frame, member, reading, depth);
                 var merges = call.TargetMethod.Name.StartsWith("Merge", StringComparison.Ordinal);
                 return origin == Origin.Foreign && merges && call.Arguments.Any(argument => OriginOf(argument.Value, frame, member, reading, depth) != Origin.Foreign)

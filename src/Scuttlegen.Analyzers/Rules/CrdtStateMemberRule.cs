@@ -9,8 +9,6 @@ namespace Scuttlegen.Analyzers.Rules;
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class CrdtStateMemberRule : DiagnosticAnalyzer
 {
-    private const string Attribute = "CrdtStateAttribute";
-
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.CrdtStateMember,
         "[CrdtState] holds a member that is not a CRDT",
@@ -31,32 +29,21 @@ public sealed class CrdtStateMemberRule : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterCompilationStartAction(start =>
         {
-            if (CrdtTypes.In(start.Compilation) is { } crdts)
-                start.RegisterSymbolAction(symbol => AnalyzeMember(symbol, crdts), SymbolKind.Property, SymbolKind.Field);
+            if (CrdtTypes.AreIn(start.Compilation))
+                start.RegisterSymbolAction(AnalyzeMember, SymbolKind.Property, SymbolKind.Field);
         });
     }
 
-    private static void AnalyzeMember(SymbolAnalysisContext context, CrdtTypes crdts)
+    private static void AnalyzeMember(SymbolAnalysisContext context)
     {
         var member = context.Symbol;
-        if (!IsCrdtState(member.ContainingType) || Storage.TypeOf(member) is not { TypeKind: not TypeKind.Error } type || Storage.IsLocalSlice(member))
+        if (!CrdtTypes.IsState(member.ContainingType) || Storage.TypeOf(member) is not { TypeKind: not TypeKind.Error } type || Storage.IsLocalSlice(member))
             return;
-        if (!crdts.IsCrdt(type) && !IsCrdtState(type))
+        if (!CrdtTypes.IsCrdt(type) && !CrdtTypes.IsState(type))
         {
             context.Report(Diagnostic.Create(
                 Descriptor, member.Locations[0], $"{member.ContainingType.Name}.{member.Name}",
                 type.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat), CrdtChoice.AdviceFor(type)));
         }
-    }
-
-    private static bool IsCrdtState(ITypeSymbol type)
-    {
-        foreach (var data in type.GetAttributes())
-        {
-            if (data.AttributeClass is { Name: Attribute } attribute && CrdtTypes.IsInLibrary(attribute))
-                return true;
-        }
-
-        return false;
     }
 }

@@ -25,12 +25,9 @@ internal sealed class DotCollisionRule() : ReducerRule(Descriptor, needsCrdts: t
 
     public override void Enter(Frame frame, Reading reading)
     {
-        if (frame.Caller is null && UsesDots(frame, new(SymbolEqualityComparer.Default), reading))
+        if (PathRun.BeginsAt(frame) && reading.CallsFrom(frame).Any(static found => UsesDot(found.Call)))
             PathRun.Explore(frame, Collision.OfDots, reading);
     }
 
-    private static bool UsesDots(Frame frame, HashSet<IMethodSymbol> seen, Reading reading) =>
-        seen.Add(frame.Method) && frame.Body.Steps.OfType<IInvocationOperation>().Any(call =>
-            DotUse.ParameterOf(ContextForms.Resolve(call.TargetMethod)) is not null
-            || (reading.Values.Enter(call, frame, reading.Cancellation) is { } callee && UsesDots(callee, seen, reading)));
+    private static bool UsesDot(IInvocationOperation call) => DotUse.ParameterOf(ContextForms.Resolve(call.TargetMethod)) is not null;
 }

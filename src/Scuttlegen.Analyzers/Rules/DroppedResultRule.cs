@@ -20,28 +20,41 @@ internal sealed class DroppedResultRule() : ReducerRule(Descriptor, needsCrdts: 
 
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {
+        if (operation is not IExpressionStatementOperation { Operation: IInvocationOperation { TargetMethod: var method } call })
+            return;
+
         // A lambda that is one expression drops its value because its type says so: the caller wants it to throw, perhaps.
-        if (operation is IExpressionStatementOperation { Syntax: Microsoft.CodeAnalysis.CSharp.Syntax.ExpressionStatementSyntax, Operation: IInvocationOperation { TargetMethod: var method } call } && IsPure(method, call, reading))
+        var isInForEach = frame is { Callback: not null, Call: IInvocationOperation { TargetMethod.Name: "ForEach" } };
+        if (operation.Syntax is not Microsoft.CodeAnalysis.CSharp.Syntax.ExpressionStatementSyntax && !isInForEach)
+            return;
+        if (IsPure(method, call) || (ReturnsCopy(call, frame, reading) && frame.Pass.Includes(8)))
             reading.Report(call, frame, method);
     }
 
-    private static bool IsPure(IMethodSymbol method, IInvocationOperation call, Reading reading)
+    /// <summary>Whether a helper, or the function of <c>Aggregate</c>, is given a part of the state and returns a changed copy of it.</summary>
+    private static bool ReturnsCopy(IInvocationOperation call, Frame frame, Reading reading)
+    {
+        var inputs = call.Arguments.Select(static argument => argument.Value).Append(call.Instance).OfType<IOperation>();
+        return inputs.Any(input => SymbolEqualityComparer.Default.Equals(input.Type, call.Type) && reading.RootsOf(input, frame).HasFlag(Roots.State))
+            && call.Arguments.All(static argument => argument.Parameter?.RefKind is not (RefKind.Ref or RefKind.Out))
+            && reading.SourcesOf(call, frame).Exists(source => source.Operation is IWithOperation or IObjectCreationOperation
+                || (source.Operation is IInvocationOperation inner && IsPure(inner.TargetMethod, inner)));
+    }
+
+    private static bool IsPure(IMethodSymbol method, IInvocationOperation call)
     {
         var type = method.ContainingType;
         var result = method.ReturnType;
         if (method.ReturnsVoid || type is null || method.Parameters.Any(parameter => parameter.RefKind is RefKind.Ref or RefKind.Out))
             return false;
-        if (CrdtTypes.IsExtension(method))
+        if (CrdtCalls.IsExtension(method) || KnownCollections.IsUpdate(method))
             return true;
-        if (reading.Crdts is { } crdts && call.Instance is not null && crdts.IsCrdt(type) && (CrdtTypes.IsMutation(result) || crdts.IsCrdt(result)))
+        if (call.Instance is not null && CrdtTypes.IsCrdt(type) && (CrdtTypes.IsMutation(result) || CrdtTypes.IsCrdt(result)))
             return true;
         if (type.SpecialType is SpecialType.System_String or SpecialType.System_DateTime
             || type is { Name: "DateTimeOffset" or "TimeSpan" or "DateOnly" or "TimeOnly", ContainingNamespace: { Name: "System", ContainingNamespace.IsGlobalNamespace: true } })
             return call.Instance is not null && SymbolEqualityComparer.Default.Equals(type, result);
-        return call.Instance is not null && IsImmutableCollection(type) && IsImmutableCollection(result);
+        return call.Instance is not null && result.ContainingType is null
+            && KnownCollections.IsImmutable(type) && KnownCollections.IsImmutable(result);
     }
-
-    private static bool IsImmutableCollection(ITypeSymbol type) =>
-        type is { ContainingType: null, Name: var name } && (name.StartsWith("Immutable", StringComparison.Ordinal) || name.StartsWith("IImmutable", StringComparison.Ordinal))
-        && MutableTypes.IsIn(type.ContainingNamespace, "Immutable", "Collections");
 }

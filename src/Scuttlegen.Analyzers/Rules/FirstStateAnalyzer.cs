@@ -52,7 +52,7 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterCompilationStartAction(static start =>
         {
-            if (start.Compilation.GetTypeByMetadataName("Scuttlegen.GossipStoreAttribute") is not null)
+            if (Attributes.AreIn(start.Compilation))
                 start.RegisterSymbolAction(Analyze, SymbolKind.NamedType);
         });
     }
@@ -67,7 +67,7 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
         // The right first value of the root may set its slices too.
         if (Check(first.Root, first, context) || !first.IsComplete)
             return;
-        foreach (var slice in first.Slices)
+        foreach (var slice in first.MemberTypes)
             Check(slice, first, context);
     }
 

@@ -24,13 +24,13 @@ public sealed class FixedSignatureSuppressor : DiagnosticSuppressor
     /// <summary>By attribute, how many parameters the signature demands.</summary>
     private static readonly ImmutableArray<(string Attribute, int Count)> Signatures =
     [
-        ("ReducerAttribute", 2),
-        ("GuardAttribute", 2),
-        ("VerifierAttribute", 2),
-        ("SignerAttribute", 2),
-        ("AdmissionAttribute", 3),
-        ("StateMigrationAttribute", 1),
-        ("UpcastAttribute", 1),
+        (Attributes.Reducer, 2),
+        (Attributes.Guard, 2),
+        (Attributes.Verifier, 2),
+        (Attributes.Signer, 2),
+        (Attributes.Admission, 3),
+        (Attributes.StateMigration, 1),
+        (Attributes.Upcast, 1),
     ];
 
     /// <inheritdoc/>
@@ -53,5 +53,5 @@ public sealed class FixedSignatureSuppressor : DiagnosticSuppressor
         parameter.ContainingSymbol is IMethodSymbol method
         && Signatures.Any(signature => parameter.Ordinal < signature.Count && (HasMark(method, signature.Attribute) || HasMark(method.PartialDefinitionPart, signature.Attribute)));
 
-    private static bool HasMark(IMethodSymbol? method, string attribute) => method is not null && Marks.Has(method, attribute);
+    private static bool HasMark(IMethodSymbol? method, string attribute) => method is not null && Attributes.Has(method, attribute);
 }

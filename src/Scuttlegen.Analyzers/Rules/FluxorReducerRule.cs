@@ -31,7 +31,7 @@ public sealed class FluxorReducerRule : DiagnosticAnalyzer
         context.RegisterCompilationStartAction(static start =>
         {
             if (start.Compilation.GetTypeByMetadataName("Fluxor.ReducerMethodAttribute") is null
-                || start.Compilation.GetTypeByMetadataName("Scuttlegen.ReducerAttribute") is null)
+                || !Attributes.AreIn(start.Compilation))
             {
                 return;
             }
@@ -40,7 +40,7 @@ public sealed class FluxorReducerRule : DiagnosticAnalyzer
         });
     }
 
-    internal static bool CanBeConverted(IMethodSymbol method) => !Marks.Has(method, "ReducerAttribute")
+    internal static bool CanBeConverted(IMethodSymbol method) => !Attributes.Has(method, Attributes.Reducer)
         && (method.GetAttributes().Any(static data => IsOfFluxor(data.AttributeClass, "ReducerMethodAttribute"))
             || (method is { Name: "Reduce", IsOverride: true } && IsOfFluxor(method.ContainingType.BaseType, "Reducer")));
 

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Language;
 using Scuttlegen.Analyzers.Usage;
 using Scuttlegen.Analyzers.Values;
 
@@ -52,10 +53,10 @@ internal sealed class ForeignAccess(ReducerRule.Reading reading)
         .OfType<ISimpleAssignmentOperation>()
         .FirstOrDefault(static assignment => AccessReplacedRule.IsAccess(assignment.Target.Type))?.Value;
 
-    private static IEnumerable<IOperation> AssignedTo(IOperation use, Frame frame) => Variables.NamedBy(use) is { } variable
+    private static IEnumerable<IOperation> AssignedTo(IOperation use, Frame frame) => Locals.NamedBy(use) is { } variable
         ? frame.Body.Operations.OfType<ISimpleAssignmentOperation>()
             .Where(assignment => assignment.Syntax.Span.End <= use.Syntax.SpanStart)
-            .Where(assignment => SymbolEqualityComparer.Default.Equals(Variables.NamedBy(assignment.Target), variable))
+            .Where(assignment => SymbolEqualityComparer.Default.Equals(Locals.NamedBy(assignment.Target), variable))
             .Select(static assignment => assignment.Value)
         : [];
 }

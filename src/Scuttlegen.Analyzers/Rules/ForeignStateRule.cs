@@ -33,9 +33,9 @@ internal static class ForeignStateRule
         var type = (INamedTypeSymbol)context.Symbol;
         if (FindMutable(type.BaseType, type, context) is { } inherited && StateTypes.For(context.Compilation).Contains(type))
             Report(type.Name, inherited, context);
-        foreach (var store in type.GetAttributes().Where(static data => Marks.Is(data, "GossipStoreAttribute")))
+        foreach (var store in type.GetAttributes().Where(static data => data.Is(Attributes.Store)))
         {
-            if (store.ConstructorArguments is [{ Kind: TypedConstantKind.Type, Value: ITypeSymbol state }, ..]
+            if (StoreSymbols.StateOf(store) is { } state
                 && ClassesOf(context).FindMutable(state) is { } mutable)
                 Report(type.Name, mutable, context);
         }
@@ -45,7 +45,7 @@ internal static class ForeignStateRule
     private static ISymbol? FindMutable(ITypeSymbol? type, INamedTypeSymbol holder, SymbolAnalysisContext context)
     {
         var classes = ClassesOf(context);
-        return classes.In(type).Any() && StateTypes.For(context.Compilation).MayContain(holder) ? classes.FindMutable(type) : null;
+        return classes.In(type).Any() && StateTypes.For(context.Compilation).MayContain(holder) ? classes.FindMutable(type!) : null;
     }
 
     private static ForeignClasses ClassesOf(SymbolAnalysisContext context) =>

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Commutation;
 using Scuttlegen.Analyzers.State;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Rules;
 
@@ -20,20 +21,22 @@ internal sealed class GuardedEditRule() : RefusedEditRule(Descriptor)
         description: "An insertion into a text or list waits for its neighbours. 'Reject' keeps the place of an edit, and shows nothing.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.GuardedEdit));
 
-    protected override string? FindRefuser(IMethodSymbol reducer, AttributeData store, Reading reading)
+    protected override string? FindRefuser(Frame frame, AttributeData store, Reading reading)
     {
+        var reducer = frame.Entry.Method;
         if (Entry.Of(reducer.PartialDefinitionPart ?? reducer) is not { } entry)
             return null;
         return reading.Reducers.OfSameAction(entry)
-            .Where(static other => other.IsGuard && !Marks.IsForOldLogs(other.Method))
+            .Where(static other => other.IsGuard && !Reducers.IsForOldLogs(other.Method))
             .Where(guard => AuthorityStores.StatesOf(store).Contains(guard.State, SymbolEqualityComparer.Default))
-            .FirstOrDefault(guard => CanChangeItsAnswer(guard.Method, reading))?.Name;
+            .Where(guard => SymbolEqualityComparer.Default.Equals(frame.Action, entry.Action) || guard.Takes(frame.Action!))
+            .FirstOrDefault(guard => CanChangeItsAnswer(reading.FrameOf(guard.Method, frame)))?.Name;
     }
 
     // A guard that reads only the action refuses it on the author's peer too, so nobody can insert beside that edit.
-    private static bool CanChangeItsAnswer(IMethodSymbol guard, Reading reading)
+    private static bool CanChangeItsAnswer(Frame? frame)
     {
-        if (reading.Values.FrameOf(guard, reading.Cancellation) is not { } frame)
+        if (frame is null)
             return false;
         return frame.Body.Operations.Any(operation => operation switch
         {

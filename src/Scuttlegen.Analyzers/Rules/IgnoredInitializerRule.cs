@@ -30,17 +30,17 @@ public sealed class IgnoredInitializerRule : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterCompilationStartAction(static start =>
         {
-            if (CrdtTypes.In(start.Compilation) is { } crdts)
-                start.RegisterSymbolAction(symbol => Analyze(symbol, crdts), SymbolKind.Property);
+            if (CrdtTypes.AreIn(start.Compilation))
+                start.RegisterSymbolAction(Analyze, SymbolKind.Property);
         });
     }
 
-    private static void Analyze(SymbolAnalysisContext context, CrdtTypes crdts)
+    private static void Analyze(SymbolAnalysisContext context)
     {
         var member = (IPropertySymbol)context.Symbol;
         if (member.IsStatic || !CrdtTypes.IsState(member.ContainingType))
             return;
-        var merges = crdts.IsCrdt(member.Type) || CrdtTypes.IsState(member.Type);
+        var merges = CrdtTypes.IsCrdt(member.Type) || CrdtTypes.IsState(member.Type);
         if (!merges || !new CrdtInitializers(context.Compilation, context.CancellationToken).IsOverwritten(member))
             return;
         if (FirstValues.Of(member, context.Compilation, context.CancellationToken) is not { GivesValue: false, Empties: [_, ..] } first)

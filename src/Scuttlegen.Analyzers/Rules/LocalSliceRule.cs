@@ -20,6 +20,5 @@ internal sealed class LocalSliceRule() : EffectRule(Descriptor, EffectCategory.L
     // A first state is no action's: it gives all slices a value.
     public override bool Concerns(ISymbol entry) =>
         entry is not (IFieldSymbol or IMethodSymbol { IsStatic: true, AssociatedSymbol: IPropertySymbol })
-        && !(entry is IMethodSymbol { Parameters: [_, var action, ..] } && action.Type.GetAttributes().Any(data =>
-            data.AttributeClass is { Name: "LocalActionAttribute", ContainingNamespace: { Name: "Scuttlegen", ContainingNamespace.IsGlobalNamespace: true } }));
+        && !(entry is IMethodSymbol { Parameters: [_, var action, ..] } && Attributes.Has(action.Type, Attributes.LocalAction));
 }

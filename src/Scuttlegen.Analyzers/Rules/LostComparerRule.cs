@@ -55,7 +55,7 @@ public sealed class LostComparerRule : DiagnosticAnalyzer
                 || Storage.IsLocalSlice(member) || HasOwnCodec(context.Compilation, member, call.Type!))
                 return;
             var advice = compared.SpecialType == SpecialType.System_String && argument.Parameter!.Name != "valueComparer"
-                ? "use StringComparer.Ordinal, and bring text into one form before it becomes a key"
+                ? "use StringComparer.Ordinal, and normalize each key, for example with ToUpperInvariant"
                 : "use the default comparer";
             context.Report(Diagnostic.Create(
                 Descriptor, argument.Syntax.GetLocation(), $"{member.ContainingType.Name}.{member.Name}", comparer, advice));
@@ -64,11 +64,7 @@ public sealed class LostComparerRule : DiagnosticAnalyzer
     }
 
     private static bool IsCollection(ITypeSymbol? type) =>
-        type is INamedTypeSymbol
-        {
-            Name: "ImmutableSortedDictionary" or "ImmutableSortedSet" or "ImmutableDictionary" or "ImmutableHashSet", IsGenericType: true,
-        }
-        && MutableTypes.IsIn(type.ContainingNamespace, "Immutable", "Collections");
+        KnownCollections.Of(type) is { Shape: CollectionShape.Map or CollectionShape.Set, Advice: null };
 
     /// <summary>The type whose values the argument compares, if it is a comparer.</summary>
     private static ITypeSymbol? ComparedBy(IArgumentOperation argument) =>
@@ -98,7 +94,7 @@ public sealed class LostComparerRule : DiagnosticAnalyzer
 
     private static bool IsOfPlatform(INamedTypeSymbol type) =>
         type.ContainingNamespace is { Name: "System", ContainingNamespace.IsGlobalNamespace: true }
-        || MutableTypes.IsIn(type.ContainingNamespace, "Generic", "Collections");
+        || type.IsIn("System.Collections.Generic");
 
     /// <summary>The member that the new collection, or what is derived from it at once, is put into.</summary>
     private static ISymbol? FindMember(IOperation value)
@@ -140,7 +136,7 @@ public sealed class LostComparerRule : DiagnosticAnalyzer
     /// <summary>Whether a codec of the user's writes the collection: that one may know the comparer.</summary>
     private static bool HasOwnCodec(Compilation compilation, ISymbol member, ITypeSymbol collection) =>
         member.ContainingType.AllInterfaces.Any(static type => type.Name == "ICborCodec")
-        || compilation.Assembly.GetAttributes().Any(data => Marks.Is(data, "GossipCodecAttribute")
+        || compilation.Assembly.GetAttributes().Any(data => data.Is(Attributes.Codec)
             && data.AttributeClass!.TypeArguments is [var declared, ..]
             && (SymbolEqualityComparer.Default.Equals(declared, collection)
                 || SymbolEqualityComparer.Default.Equals(declared, member.ContainingType)));

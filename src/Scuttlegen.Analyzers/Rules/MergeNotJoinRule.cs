@@ -15,7 +15,7 @@ public sealed class MergeNotJoinRule : DiagnosticAnalyzer
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.MergeNotJoin,
         "Merge is not a join",
-        "'{0}' {1}, so it is not {2} and replicas that merge do not become equal; return the smallest value that contains both",
+        "'{0}' is not {2}, so replicas do not converge: it {1}; return the smallest value that contains both",
         RuleDescriptor.State,
         DiagnosticSeverity.Warning,
         isEnabledByDefault: true,
@@ -32,15 +32,15 @@ public sealed class MergeNotJoinRule : DiagnosticAnalyzer
         context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
         context.RegisterCompilationStartAction(start =>
         {
-            if (CrdtTypes.In(start.Compilation) is { } crdts)
-                start.RegisterSymbolAction(symbol => Analyze(symbol, crdts), SymbolKind.Method);
+            if (CrdtTypes.AreIn(start.Compilation))
+                start.RegisterSymbolAction(Analyze, SymbolKind.Method);
         });
     }
 
-    private static void Analyze(SymbolAnalysisContext context, CrdtTypes crdts)
+    private static void Analyze(SymbolAnalysisContext context)
     {
         if (context.Symbol is not IMethodSymbol { IsStatic: false, Parameters: [var other], ContainingType: { } type } method
-            || !IsMerge(method, other, type) || !crdts.IsCrdtOfItself(type))
+            || !IsMerge(method, other, type) || !CrdtTypes.IsCrdtOfItself(type))
             return;
         var body = new Body(Bodies.For(context.Compilation).Of(method, context.CancellationToken));
         var returned = body.Returned.Select(Unwrapped).Where(value => value is not IThrowOperation).ToList();
@@ -100,7 +100,7 @@ public sealed class MergeNotJoinRule : DiagnosticAnalyzer
         {
             case IBinaryOperation { OperatorKind: BinaryOperatorKind.Add, OperatorMethod: null or { ContainingType.SpecialType: not SpecialType.None } or { Name: "op_Addition" } } sum
                 when AreTheSame(sum.LeftOperand, sum.RightOperand, other):
-                return "adds up what both hold, and counts again what is merged again";
+                return "adds both values, and a repeated merge counts them twice";
             case IInvocationOperation { TargetMethod: { Name: "AddRange" or "InsertRange" } method, Instance: { } receiver } call
                 when method.ContainingType.Name is "ImmutableList" or "ImmutableArray" or "List"
                     && call.Arguments.Any(argument => AreTheSame(receiver, argument.Value, other)):

@@ -29,7 +29,7 @@ internal sealed class ObservedFromStateRule() : ReducerRule(Descriptor, needsCrd
         if (operation is not IInvocationOperation call || !CrdtTypes.IsMutation(call.Type))
             return;
         var write = ContextForms.Resolve(call.TargetMethod);
-        if (write.IsStatic || !CrdtTypes.IsInLibrary(write.ContainingType) || CrdtTypes.ReceiverOf(call) is not { } receiver)
+        if (write.IsStatic || !CrdtTypes.IsInLibrary(write.ContainingType) || CrdtCalls.ReceiverOf(call) is not { } receiver)
             return;
 
         // On a CRDT that the reducer has made, a write may observe by itself.

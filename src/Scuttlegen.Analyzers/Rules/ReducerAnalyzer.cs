@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
-using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Entries;
 using Scuttlegen.Analyzers.Guards;
-using Scuttlegen.Analyzers.State;
 using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Rules;
@@ -15,7 +13,7 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
 {
     private const int MaxFrames = 100;
 
-    private static readonly ImmutableArray<ReducerRule> Rules =
+    internal static readonly ImmutableArray<ReducerRule> Rules =
     [
         new AccessReplacedRule(),
         new ActionIndexRule(),
@@ -38,7 +36,8 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
     ];
 
     /// <inheritdoc/>
-    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [.. Rules.Select(static rule => rule.SupportedDiagnostic)];
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
+        [.. Rules.Select(static rule => rule.SupportedDiagnostic), NewFindings.Descriptor];
 
     /// <inheritdoc/>
     public override void Initialize(AnalysisContext context)
@@ -49,42 +48,73 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
         {
             if (EntryPoints.For(start.Compilation) is not { } entries)
                 return;
-            var crdts = CrdtTypes.In(start.Compilation);
-            var rules = Rules.RemoveAll(rule => rule.NeedsCrdts && crdts is null);
-            start.RegisterSymbolAction(symbol => Analyze(symbol, rules, entries, crdts), SymbolKind.Method);
+            var hasCrdts = CrdtTypes.AreIn(start.Compilation);
+            var rules = Rules.RemoveAll(rule => rule.NeedsCrdts && !hasCrdts);
+            start.RegisterSymbolAction(symbol => Analyze(symbol, rules, entries), SymbolKind.Method);
         });
     }
 
-    private static void Analyze(SymbolAnalysisContext context, ImmutableArray<ReducerRule> rules, EntryPoints entries, CrdtTypes? crdts)
+    private static void Analyze(SymbolAnalysisContext context, ImmutableArray<ReducerRule> rules, EntryPoints entries)
     {
         // A partial method is looked at once, where its body is.
         if (context.Symbol is not IMethodSymbol { PartialDefinitionPart: null } declared || entries.KindOf(declared) is not { } kind)
             return;
         var method = declared.PartialImplementationPart ?? declared;
-        var values = ValueReader.For(context.Compilation);
-        if (values.FrameOf(method, context.CancellationToken) is not { } frame)
-            return;
+        var callees = ValueReader.For(context.Compilation).Callees;
         var readings = rules
             .Where(rule => rule.Concerns(kind))
-            .Select(rule => (rule, new ReducerRule.Reading(context, rule.SupportedDiagnostic, $"{kind.Word} '{method.Name}'", crdts, values)))
-            .ToImmutableArray();
-        var frames = MaxFrames;
-        Visit(frame, readings, values, entries, ref frames, context.CancellationToken);
+            .Select(rule => (Rule: rule, Reading: new ReducerRule.Reading(context, rule.SupportedDiagnostic, $"{kind.Word} '{method.Name}'")))
+            .ToList();
+        var pass = new Pass(Pass.Oldest);
+        var root = new VisitedFrame();
+        int framesLeft;
+        while (callees.FrameOf(method, pass, context.CancellationToken) is { } entry)
+        {
+            framesLeft = MaxFrames * pass.Scale;
+            Visit(entry, root);
+            if (pass.Skips == 0)
+                return;
+            pass = new Pass(pass.Release + 1);
+        }
+
+        void Visit(Frame frame, VisitedFrame visited)
+        {
+            var unfinished = visited.Unfinished ?? readings;
+            visited.Unfinished = [];
+            foreach (var (rule, reading) in unfinished)
+            {
+                context.CancellationToken.ThrowIfCancellationRequested();
+                var skips = pass.Skips;
+                rule.Enter(frame, reading);
+                foreach (var operation in frame.Body.Steps)
+                    rule.Visit(operation, frame, reading);
+                if (pass.Skips > skips)
+                    visited.Unfinished.Add((rule, reading));
+            }
+
+            // An entry point that is called is reported where it is declared.
+            foreach (var callee in callees.Inside(frame, context.CancellationToken))
+            {
+                // An action that applies itself is as good as a reducer.
+                if (callee.IsChosen && !SymbolEqualityComparer.Default.Equals(callee.Action, frame.Action))
+                    framesLeft = Math.Max(framesLeft, MaxFrames);
+                if (entries.KindOf(callee.Method.PartialDefinitionPart ?? callee.Method) is null && --framesLeft > 0)
+                    Visit(callee, visited.Below(callee));
+            }
+        }
     }
 
-    private static void Visit(Frame frame, ImmutableArray<(ReducerRule Rule, ReducerRule.Reading Reading)> readings, ValueReader values, EntryPoints entries, ref int frames, CancellationToken cancellation)
+    /// <summary>Remembers a frame between passes. A rule visits it again only if that rule has skipped something there.</summary>
+    private sealed class VisitedFrame
     {
-        foreach (var (rule, reading) in readings)
-            rule.Enter(frame, reading);
-        foreach (var operation in frame.Body.Steps)
+        private readonly Dictionary<(IOperation?, Body), VisitedFrame> _below = [];
+
+        public List<(ReducerRule Rule, ReducerRule.Reading Reading)>? Unfinished { get; set; }
+
+        public VisitedFrame Below(Frame callee)
         {
-            cancellation.ThrowIfCancellationRequested();
-            foreach (var (rule, reading) in readings)
-                rule.Visit(operation, frame, reading);
-            // An entry point that is called is reported where it is declared.
-            if (operation is IInvocationOperation call && entries.KindOf(call.TargetMethod.OriginalDefinition) is null
-                && values.Enter(call, frame, cancellation) is { } callee && --frames > 0)
-                Visit(callee, readings, values, entries, ref frames, cancellation);
+            var key = (callee.Callback?.Function ?? callee.Call, callee.Body);
+            return _below.TryGetValue(key, out var known) ? known : _below[key] = new();
         }
     }
 }

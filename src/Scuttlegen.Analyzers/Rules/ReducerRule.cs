@@ -32,13 +32,11 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
     public virtual bool Concerns(EntryKind kind) => true;
 
     /// <summary>One entry point being looked at.</summary>
-    public sealed class Reading(SymbolAnalysisContext context, DiagnosticDescriptor descriptor, string entry, CrdtTypes? crdts, ValueReader values)
+    public sealed class Reading(SymbolAnalysisContext context, DiagnosticDescriptor descriptor, string entry)
     {
-        private readonly HashSet<(SyntaxNode, string)> _reported = [];
-
-        public CrdtTypes? Crdts { get; } = crdts;
-
-        public ValueReader Values { get; } = values;
+        private readonly HashSet<(SyntaxNode, string)> _sites = [];
+        private readonly HashSet<(SyntaxNode, string)> _mistakes = [];
+        private readonly ValueReader _values = ValueReader.For(context.Compilation);
 
         public StateTypes States => StateTypes.For(context.Compilation);
 
@@ -50,25 +48,33 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
 
         public CancellationToken Cancellation => context.CancellationToken;
 
-        public List<(IOperation Operation, Frame Frame)> SourcesOf(IOperation value, Frame frame) => Values.SourcesOf(value, frame, Cancellation);
+        public List<(IOperation Operation, Frame Frame)> SourcesOf(IOperation value, Frame frame) => _values.SourcesOf(value, frame, Cancellation);
 
-        public Roots RootsOf(IOperation value, Frame frame) => Values.RootsOf(value, frame, Cancellation);
+        public Roots RootsOf(IOperation value, Frame frame) => _values.RootsOf(value, frame, Cancellation);
 
-        /// <summary>The calls in a body and in its helpers, also in the methods of a <c>[CrdtState]</c>. Each helper counts once.</summary>
-        public IEnumerable<(IInvocationOperation Call, Frame Frame)> CallsFrom(Frame entry)
+        /// <summary>The frame of another entry point, in the same pass as <paramref name="current"/>.</summary>
+        public Frame? FrameOf(IMethodSymbol other, Frame current) => _values.Callees.FrameOf(other, current.Pass, Cancellation);
+
+        public IEnumerable<Frame> CalleesOf(IOperation operation, Frame frame, int statesSince = Callees.StatesSince) =>
+            _values.Callees.Of(operation, frame, Cancellation, statesSince);
+
+        /// <summary>A frame and all that it leads to, the nearest first. A helper counts once as called, and once as named.</summary>
+        public IEnumerable<Frame> FramesFrom(Frame start, int statesSince = Callees.StatesSince)
         {
-            var seen = new HashSet<IMethodSymbol>(SymbolEqualityComparer.Default);
-            List<Frame> frames = [entry];
+            var seen = new HashSet<(Flow.Sym Method, bool IsNamed)>();
+            List<Frame> frames = [start];
             for (var index = 0; index < frames.Count; index++)
             {
-                foreach (var call in frames[index].Body.Steps.OfType<IInvocationOperation>())
-                {
-                    yield return (call, frames[index]);
-                    if (Values.Enter(call, frames[index], entersStates: true, Cancellation) is { } callee && seen.Add(callee.Method))
-                        frames.Add(callee);
-                }
+                yield return frames[index];
+                frames.AddRange(_values.Callees.Inside(frames[index], Cancellation, statesSince)
+                    .Where(callee => seen.Add((new(callee.Method), callee.Call is IMethodReferenceOperation))));
             }
         }
+
+        /// <summary>The calls in these frames.</summary>
+        public IEnumerable<(IInvocationOperation Call, Frame Frame)> CallsFrom(Frame start, int statesSince = Callees.StatesSince) =>
+            FramesFrom(start, statesSince)
+                .SelectMany(static frame => frame.Body.Steps.OfType<IInvocationOperation>(), static (frame, call) => (call, frame));
 
         public void Report(IOperation at, Frame frame, string sink, params string[] more) =>
             Report(descriptor.DefaultSeverity, at, at, frame, sink, more);
@@ -77,12 +83,17 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
         public void Report(DiagnosticSeverity severity, IOperation at, IOperation source, Frame frame, string sink, params string[] more)
         {
             var site = frame.SiteOf(at).Syntax;
-            if (_reported.Add((site, sink)))
-            {
-                var places = new[] { at.Syntax, source.Syntax }.Distinct().Select(static node => node.GetLocation());
-                context.Report(Diagnostic.Create(
-                    descriptor, Sites.LocationOf(site), severity, places, properties: null, [entry, sink, frame.PathTo(sink), .. more]));
-            }
+            var (isOldest, isNewMistake) = (frame.Pass.Release == Pass.Oldest, _mistakes.Add((at.Syntax, sink)));
+            if (!(isOldest ? _sites.Add((site, sink)) : isNewMistake))
+                return;
+
+            var places = new[] { at.Syntax, source.Syntax }.Distinct().Select(static node => node.GetLocation());
+            var found = Diagnostic.Create(
+                descriptor, Sites.LocationOf(site), severity, places, properties: null, [entry, sink, frame.PathTo(sink), .. more]);
+            if (isOldest)
+                context.Report(found);
+            else
+                context.ReportSince(found, frame.Pass.Release);
         }
 
         public void Report(IOperation at, Frame frame, ISymbol sink, params string[] more) => Report(at, frame, MemberNames.Of(sink), more);

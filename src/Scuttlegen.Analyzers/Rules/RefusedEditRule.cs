@@ -12,19 +12,21 @@ internal abstract class RefusedEditRule(DiagnosticDescriptor descriptor) : Reduc
 
     public override void Enter(Frame frame, Reading reading)
     {
-        if (frame.Caller is not null || Marks.IsForOldLogs(frame.Method))
+        if (frame.Caller is not null || Reducers.IsForOldLogs(frame.Method))
             return;
-        var edit = reading.CallsFrom(frame).FirstOrDefault(static found => HeldEdits.IsPassedTo(found.Call, "Apply"));
-        if (edit.Call is null)
-            return;
-        var refuser = AuthorityStores.StoresOf(frame.Method, reading.States)
-            .Where(static store => !AuthorityStores.Sets(store, "HasAuthority"))
-            .Select(store => FindRefuser(frame.Method, store, reading))
-            .FirstOrDefault(static name => name is not null);
-        if (refuser is not null)
-            reading.Report(edit.Call, edit.Frame, edit.Call.TargetMethod, refuser);
+        var edits = reading.CallsFrom(frame, statesSince: 7).Where(static found => HeldEdits.IsPassedTo(found.Call, "Apply"));
+        var ofActions = edits.GroupBy(static edit => edit.Frame.Action, SymbolEqualityComparer.Default);
+        foreach (var (call, inner) in ofActions.Select(Enumerable.First))
+        {
+            var refuser = AuthorityStores.StoresOf(frame.Method, reading.States)
+                .Where(static store => !AuthorityStores.Sets(store, "HasAuthority"))
+                .Select(store => FindRefuser(inner, store, reading))
+                .FirstOrDefault(static name => name is not null);
+            if (refuser is not null)
+                reading.Report(call, inner, call.TargetMethod, refuser);
+        }
     }
 
-    /// <summary>The name of a guard or slice that can refuse the reducer's action after its author has seen the edit.</summary>
-    protected abstract string? FindRefuser(IMethodSymbol reducer, AttributeData store, Reading reading);
+    /// <summary>The name of a guard or slice that can refuse the frame's action after its author has seen the edit.</summary>
+    protected abstract string? FindRefuser(Frame frame, AttributeData store, Reading reading);
 }

@@ -29,15 +29,14 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
             return;
         if (FindReason(call, frame, reading) is not { } reason)
             return;
-        var entry = frame.Entry;
-        if (!CallsReject(entry, new(SymbolEqualityComparer.Default), reading) && AuthorityStores.Run(entry.Method, reading.States))
+        if (!CallsReject(frame, reading) && AuthorityStores.Run(frame.Entry.Method, reading.States))
             reading.Report(call, frame, call.TargetMethod, reason);
     }
 
     private static string? FindReason(IInvocationOperation call, Frame frame, Reading reading)
     {
-        if (frame.Entry.Method.Parameters is [_, var action, ..] && HeldEdits.MayBeSeveralIn(action.Type))
-            return $"'{action.Type.Name}' can hold several edits";
+        if (frame.Action is { } action && HeldEdits.MayBeSeveralIn(action))
+            return $"'{action.Name}' can hold several edits";
         if (ContextForms.ArgumentOf(call, "edit") is { } edit && reading.RootsOf(edit, frame) == Roots.State)
             return "the edit comes from the state, and not from the action";
         if (HasOtherNumber(call, frame, reading))
@@ -56,10 +55,8 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
     }
 
     /// <summary>A reducer that calls <c>Reject</c> keeps the places itself.</summary>
-    private static bool CallsReject(Frame frame, HashSet<IMethodSymbol> seen, Reading reading) =>
-        seen.Add(frame.Method) && frame.Body.Steps.OfType<IInvocationOperation>().Any(call =>
-            HeldEdits.IsPassedTo(call, "Reject")
-            || (reading.Values.Enter(call, frame, reading.Cancellation) is { } callee && CallsReject(callee, seen, reading)));
+    private static bool CallsReject(Frame frame, Reading reading) =>
+        reading.CallsFrom(frame.Entry).Any(static found => HeldEdits.IsPassedTo(found.Call, "Reject"));
 
     private static bool HasOtherNumber(IInvocationOperation call, Frame frame, Reading reading) =>
         ContextForms.ArgumentOf(call, ContextForms.Number) is { } number

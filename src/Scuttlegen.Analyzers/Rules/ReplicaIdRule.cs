@@ -24,7 +24,7 @@ internal sealed class ReplicaIdRule() : ReducerRule(Descriptor, needsCrdts: true
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {
         // Only mutators write under a name; everything else may ask about anybody's.
-        if (operation is not IInvocationOperation { TargetMethod: var method } call || !CrdtTypes.IsMutation(method.ReturnType) || !reading.Crdts!.IsCrdt(method.ContainingType))
+        if (operation is not IInvocationOperation { TargetMethod: var method } call || !CrdtTypes.IsMutation(method.ReturnType) || !CrdtTypes.IsCrdt(method.ContainingType))
             return;
         foreach (var argument in call.Arguments)
         {
@@ -51,6 +51,8 @@ internal sealed class ReplicaIdRule() : ReducerRule(Descriptor, needsCrdts: true
             // A dot or stamp is as much the update's own as the source in it.
             case IObjectCreationOperation creation when IsDotOrStamp(creation.Type) && creation.Arguments.FirstOrDefault(argument => WayOut(argument.Value.Type!) is not null) is { } part:
                 return reading.SourcesOf(part.Value, frame).Exists(inner => IsForeign(inner.Operation, inner.Frame, reading));
+            case IMemberReferenceOperation { Instance: { } owner } read when GivenTo(read.Member, owner, frame, reading) is [_, ..] given:
+                return given.Exists(inner => (reading.RootsOf(inner.Operation, inner.Frame) & (Roots.Context | Roots.Other)) == 0);
             case IWithOperation copy:
                 return reading.SourcesOf(copy.Operand, frame).Exists(inner => IsForeign(inner.Operation, inner.Frame, reading));
             case IObjectCreationOperation or IDefaultValueOperation or ILiteralOperation:
@@ -60,6 +62,15 @@ internal sealed class ReplicaIdRule() : ReducerRule(Descriptor, needsCrdts: true
                 return roots != Roots.None && (roots & (Roots.Context | Roots.Other)) == 0;
         }
     }
+
+    /// <summary>The values that a member of a new object got from its constructor's parameter of the same name.</summary>
+    private static List<(IOperation Operation, Frame Frame)> GivenTo(ISymbol member, IOperation owner, Frame frame, Reading reading) =>
+    [
+        .. from made in reading.SourcesOf(owner, frame)
+           from argument in (made.Operation as IObjectCreationOperation)?.Arguments ?? []
+           where member.Name.Equals(argument.Parameter?.Name, StringComparison.OrdinalIgnoreCase)
+           select (argument.Value, made.Frame),
+    ];
 
     private static bool IsDotOrStamp(ITypeSymbol? type) => type is { Name: "Dot" or "Stamp" } && WayOut(type) is not null;
 }

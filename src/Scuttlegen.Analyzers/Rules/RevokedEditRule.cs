@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.State;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Rules;
 
@@ -17,6 +18,6 @@ internal sealed class RevokedEditRule() : RefusedEditRule(Descriptor)
         description: "An insertion waits for its neighbours. Only an authority keeps the place of an edit that a role refuses.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.RevokedEdit));
 
-    protected override string? FindRefuser(IMethodSymbol reducer, AttributeData store, Reading reading) => AuthorityStores.StatesOf(store)
+    protected override string? FindRefuser(Frame frame, AttributeData store, Reading reading) => AuthorityStores.StatesOf(store)
         .FirstOrDefault(static slice => slice is { Name: "AccessControl", ContainingNamespace.Name: "Scuttlegen" })?.Name;
 }

@@ -24,9 +24,9 @@ internal sealed class SecondWriteRule() : ReducerRule(Descriptor, needsCrdts: tr
 
     public override void Enter(Frame frame, Reading reading)
     {
-        if (frame.Caller is not null || Marks.IsForOldLogs(frame.Method))
+        if (!PathRun.BeginsAt(frame) || Reducers.IsForOldLogs(frame.Entry.Method))
             return;
-        if (reading.CallsFrom(frame).Any(static found => StampedWrite.TakesStamp(found.Call.TargetMethod)))
+        if (reading.CallsFrom(frame, statesSince: 7).Any(static found => StampedWrite.TakesStamp(found.Call.TargetMethod)))
             PathRun.Explore(frame, Collision.OfStamps, reading);
     }
 }

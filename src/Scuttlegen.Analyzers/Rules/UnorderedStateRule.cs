@@ -12,7 +12,7 @@ public sealed class UnorderedStateRule : DiagnosticAnalyzer
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.UnorderedState,
         "State holds an unordered collection",
-        "'{0}' is part of a state and holds a {1}, which enumerates in another order on each peer; use {2}, which is sorted",
+        "'{0}' is part of a state, but its {1} enumerates in another order on each peer; use {2}",
         RuleDescriptor.State,
         DiagnosticSeverity.Info,
         isEnabledByDefault: true,
@@ -53,9 +53,9 @@ public sealed class UnorderedStateRule : DiagnosticAnalyzer
     {
         if (type is not INamedTypeSymbol { IsGenericType: true, TypeKind: not (TypeKind.Delegate or TypeKind.Error) } named || CrdtTypes.IsInLibrary(named))
             return null;
-        if (named is { Name: "ImmutableDictionary" or "ImmutableHashSet" } && MutableTypes.IsIn(named.ContainingNamespace, "Immutable", "Collections"))
+        if (KnownCollections.Of(named) is { Sorted: not null, Advice: null })
             return named;
-        if (named is { Name: "FrozenDictionary" or "FrozenSet" } && MutableTypes.IsIn(named.ContainingNamespace, "Frozen", "Collections"))
+        if (named is { Name: "FrozenDictionary" or "FrozenSet" } && named.IsIn("System.Collections.Frozen"))
             return named;
         return named.TypeArguments.Select(FindIn).FirstOrDefault(found => found is not null);
     }

@@ -11,7 +11,7 @@ internal static class AuthorityStores
     /// <summary>The attributes of all stores of this compilation that run the method, with or without an authority.</summary>
     public static IEnumerable<AttributeData> StoresOf(IMethodSymbol entry, StateTypes states) =>
         states.FindStores().SelectMany(static store => store.GetAttributes()).Where(data =>
-            Marks.Is(data, "GossipStoreAttribute") && entry.Parameters is [var state, ..]
+            data.Is(Attributes.Store) && entry.Parameters is [var state, ..]
             && StatesOf(data).Contains(state.Type, SymbolEqualityComparer.Default));
 
     public static bool Sets(AttributeData store, string flag) =>
@@ -19,14 +19,5 @@ internal static class AuthorityStores
 
     /// <summary>The root state of a store, and its slices.</summary>
     public static IEnumerable<ITypeSymbol> StatesOf(AttributeData store) =>
-        store.ConstructorArguments is [{ Kind: TypedConstantKind.Type, Value: ITypeSymbol root }, ..] ? SlicesOf(root).Prepend(root) : [];
-
-    private static IEnumerable<ITypeSymbol> SlicesOf(ITypeSymbol state)
-    {
-        for (var type = state; type is not null; type = type.BaseType)
-        {
-            foreach (var property in type.GetMembers().OfType<IPropertySymbol>().Where(static property => !property.IsStatic))
-                yield return property.Type;
-        }
-    }
+        StoreSymbols.StateOf(store) is { } root ? StoreSymbols.PropertiesOf(root).Select(static one => one.Type).Prepend(root) : [];
 }

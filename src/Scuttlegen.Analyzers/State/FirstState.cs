@@ -35,7 +35,7 @@ internal sealed class FirstState
     public bool IsComplete => _used.Count < ProjectSearch.MaxPlaces && HasSource(Root);
 
     /// <summary>The types of the root's members that this project declares. A nullable member may begin with null.</summary>
-    public IEnumerable<INamedTypeSymbol> Slices => Storage.Of(Root)
+    public IEnumerable<INamedTypeSymbol> MemberTypes => Storage.Of(Root)
         .Select(static held => held.Type)
         .OfType<INamedTypeSymbol>()
         .Where(type => type is { NullableAnnotation: not NullableAnnotation.Annotated, TypeKind: not TypeKind.Enum } && HasSource(type))
@@ -43,8 +43,7 @@ internal sealed class FirstState
 
     public static FirstState? Of(INamedTypeSymbol store, Compilation compilation, CancellationToken cancellation)
     {
-        var mark = store.GetAttributes().FirstOrDefault(static data => Marks.Is(data, "GossipStoreAttribute"));
-        if (mark is null || AuthorityStores.StatesOf(mark).FirstOrDefault() is not INamedTypeSymbol root)
+        if (StoreSymbols.StateOf(store) is not INamedTypeSymbol root)
             return null;
         var first = new FirstState(store, root, compilation, cancellation);
         first.Exists = first.Begin(root) || first.Compose() || root.IsValueType;
@@ -91,9 +90,7 @@ internal sealed class FirstState
         .Where(static value => value is IDefaultValueOperation or IWithOperation || MemberOf(value) is not null);
 
     /// <summary>The <c>Initial</c> or <c>Empty</c> of a type that the generator accepts.</summary>
-    public ISymbol? StaticOf(ITypeSymbol type) => type.GetMembers("Initial").Concat(type.GetMembers("Empty"))
-        .Where(member => member is { IsStatic: true, Kind: not SymbolKind.Method } && CanRead(member))
-        .FirstOrDefault(member => SymbolEqualityComparer.Default.Equals(TypeOf(member), type));
+    public ISymbol? StaticOf(ITypeSymbol type) => StoreSymbols.InitialOf(type, Store, _compilation);
 
     public IEnumerable<IOperation> CodeOf(ISymbol member) =>
         FirstValues.CodeOf(member, Bodies.For(_compilation), _cancellation).SelectMany(static root => root.Descendants());
@@ -112,11 +109,7 @@ internal sealed class FirstState
     /// <returns>Whether each part of the root has a first value.</returns>
     private bool Compose()
     {
-        var constructor = Root.InstanceConstructors
-            .Where(made => !made.Parameters.IsEmpty && !Bodies.IsCopyConstructor(made) && CanRead(made))
-            .OrderByDescending(Bodies.IsPrimaryConstructor)
-            .ThenByDescending(static made => made.Parameters.Length)
-            .FirstOrDefault();
+        var constructor = StoreSymbols.ComposerOf(Root, Store, _compilation);
         if (!Root.IsRecord || constructor is null)
             return false;
         var needed = constructor.Parameters.Where(static part => !part.HasExplicitDefaultValue).ToList();
@@ -136,7 +129,7 @@ internal sealed class FirstState
     }
 
     private bool CanBePart(ITypeSymbol type) => (type.SpecialType == SpecialType.None && StartOf(type) is not null)
-        || Marks.ReducersIn(_compilation).Any(reducer => SymbolEqualityComparer.Default.Equals(reducer.Parameters[0].Type, type));
+        || Reducers.In(_compilation).Any(reducer => SymbolEqualityComparer.Default.Equals(reducer.Parameters[0].Type, type));
 
     private void Use(ISymbol? member)
     {

@@ -24,7 +24,7 @@ internal sealed class FirstValues(IPropertySymbol member, Bodies bodies, Cancell
         var bodies = Bodies.For(compilation);
         var ofStores = StateTypes.For(compilation).FindStores()
             .SelectMany(static store => store.GetAttributes())
-            .Where(static data => Marks.Is(data, "GossipStoreAttribute"))
+            .Where(static data => data.Is(Attributes.Store))
             .Select(store => Follow(AuthorityStores.StatesOf(store).Take(1), isOfStore: true))
             .Where(static found => found.MakesState)
             .OrderBy(static found => found.GivesValue);
@@ -45,7 +45,7 @@ internal sealed class FirstValues(IPropertySymbol member, Bodies bodies, Cancell
     /// <summary>The code that the user has written for a member: its body, getter or initializer.</summary>
     public static IEnumerable<IOperation> CodeOf(ISymbol symbol, Bodies bodies, CancellationToken cancellation)
     {
-        if (symbol.ContainingType is not { } owner || !bodies.IsOurs(owner) || Marks.IsGenerated(symbol))
+        if (symbol.ContainingType is not { } owner || !bodies.IsOurs(owner) || Attributes.IsGenerated(symbol))
             return [];
         var code = (symbol as IPropertySymbol)?.GetMethod ?? symbol;
         return bodies.Of(code.OriginalDefinition, cancellation);
@@ -54,7 +54,7 @@ internal sealed class FirstValues(IPropertySymbol member, Bodies bodies, Cancell
     private bool MakesState => GivesValue || Empties.Count > 0;
 
     private static IEnumerable<ISymbol> ReducersAndTheirStates(Compilation compilation) =>
-        Marks.ReducersIn(compilation).SelectMany(static reducer => new ISymbol[] { reducer, reducer.Parameters[0].Type });
+        Reducers.In(compilation).SelectMany(static reducer => new ISymbol[] { reducer, reducer.Parameters[0].Type });
 
     private void Read(IEnumerable<ISymbol> roots)
     {
@@ -92,7 +92,7 @@ internal sealed class FirstValues(IPropertySymbol member, Bodies bodies, Cancell
 
     private static bool IsDeclaredValue(ISymbol value) =>
         value is { IsStatic: true, Kind: SymbolKind.Property or SymbolKind.Field, DeclaredAccessibility: not Accessibility.Private }
-        && !Marks.IsGenerated(value);
+        && !Attributes.IsGenerated(value);
 
     private void ReadConstructor(INamedTypeSymbol state)
     {

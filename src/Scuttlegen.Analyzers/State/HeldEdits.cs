@@ -43,7 +43,7 @@ internal sealed class HeldEdits
 
     private int CountInParts(INamedTypeSymbol type)
     {
-        if (CasesOf(type) is { Count: > 0 } cases)
+        if (Unions.PossibleCases(type).ToList() is { Count: > 0 } cases)
             return cases.Max(Count);
         if (type.AllInterfaces.Any(static contract => contract.SpecialType == SpecialType.System_Collections_IEnumerable))
             return Several * type.TypeArguments.Sum(Count);
@@ -51,10 +51,7 @@ internal sealed class HeldEdits
         // Tuples, pairs and nullable structs.
         if (type.ContainingNamespace?.ToDisplayString() is "System" or "System.Collections.Generic")
             return type.TypeArguments.Sum(Count);
-        var count = 0;
-        for (var part = type; part is not null; part = part.BaseType)
-            count += MembersOf(part).Sum(Count);
-        return count;
+        return type.WithBases().SelectMany(MembersOf).Sum(Count);
     }
 
     private static bool IsPlain(INamedTypeSymbol type) =>
@@ -66,15 +63,4 @@ internal sealed class HeldEdits
             .Where(property => type.DeclaringSyntaxReferences.IsEmpty && property is { IsStatic: false, SetMethod: not null })
             .Where(static property => Storage.TypeOf(property) is null)
             .Select(static property => property.Type));
-
-    /// <summary>The cases that a union names, or else the types that are nested in it and derive from it.</summary>
-    private static List<ITypeSymbol> CasesOf(INamedTypeSymbol type)
-    {
-        if (!type.IsAbstract)
-            return [];
-        return type.GetAttributes().FirstOrDefault(static data => Marks.Is(data, "GossipUnionAttribute"))?.ConstructorArguments
-            is [{ Kind: TypedConstantKind.Array, IsNull: false, Values: { Length: > 0 } named }]
-            ? [.. named.Select(static constant => constant.Value).OfType<ITypeSymbol>()]
-            : [.. type.GetTypeMembers().Where(nested => SymbolEqualityComparer.Default.Equals(nested.BaseType, type))];
-    }
 }

@@ -7,6 +7,7 @@ internal static class HeldTypes
 {
     // A generic type may hold itself with ever larger type arguments.
     private const int MaxDepth = 32;
+    private const int MaxPathLength = 128;
     private const int MaxTypes = 5_000;
 
     public static IEnumerable<ITypeSymbol> In(ITypeSymbol state) => In(state, PartsOf);
@@ -24,6 +25,25 @@ internal static class HeldTypes
         }
     }
 
+    /// <summary>
+    /// A type and all parts that <paramref name="partsOf"/> leads to, in the order of their declarations. A type that several members hold
+    /// is listed for each, but searched once.
+    /// </summary>
+    public static IEnumerable<Part> DepthFirst(ITypeSymbol type, Func<Part, IEnumerable<Part>> partsOf)
+    {
+        var searched = new HashSet<ITypeSymbol>(SymbolEqualityComparer.Default);
+        return From(new(type), depth: 0);
+
+        IEnumerable<Part> From(Part part, int depth)
+        {
+            yield return part;
+            if (depth == MaxPathLength || searched.Count == MaxTypes || !searched.Add(part.Type))
+                yield break;
+            foreach (var inner in partsOf(part).SelectMany(next => From(next, depth + 1)))
+                yield return inner;
+        }
+    }
+
     private static IEnumerable<ITypeSymbol> PartsOf(ITypeSymbol type) => type switch
     {
         IArrayTypeSymbol array => [array.ElementType],
@@ -32,10 +52,9 @@ internal static class HeldTypes
         _ => [],
     };
 
-    private static bool HoldsOnlyItsArguments(INamedTypeSymbol type) =>
-        CrdtTypes.IsInLibrary(type) || type.ContainingNamespace?.ToDisplayString().Split('.')[0] is null or "System";
+    public static bool HoldsOnlyItsArguments(INamedTypeSymbol type) => CrdtTypes.IsInLibrary(type) || type.IsOfDotNet();
 
-    private static IEnumerable<ITypeSymbol> MembersOf(INamedTypeSymbol type) => WithBases(type)
+    private static IEnumerable<ITypeSymbol> MembersOf(INamedTypeSymbol type) => type.WithBases()
         .SelectMany(static part => Storage.Of(part).Concat(CompiledPropertiesOf(part)))
         .Where(static held => !Storage.IsLocalSlice(held.Member))
         .Select(static held => held.Type);
@@ -51,15 +70,18 @@ internal static class HeldTypes
         if (!type.IsAbstract)
             return [];
         return StateTypes.TypesIn(type.ContainingAssembly.GlobalNamespace)
-            .Where(other => WithBases(other).Concat(other.AllInterfaces).Any(IsUnion))
+            .Where(other => other.WithBases().Concat(other.AllInterfaces).Any(IsUnion))
             .Concat(type.TypeArguments);
 
         bool IsUnion(INamedTypeSymbol parent) => SymbolEqualityComparer.Default.Equals(parent.OriginalDefinition, type.OriginalDefinition);
     }
 
-    private static IEnumerable<INamedTypeSymbol> WithBases(INamedTypeSymbol type)
+    /// <summary>A held type, with the innermost member that holds it, if there is one.</summary>
+    internal sealed record Part(ITypeSymbol Type, ISymbol? Member = null)
     {
-        for (var part = type; part is not null; part = part.BaseType)
-            yield return part;
+        /// <summary>The type in which the member was found. It may have inherited the member.</summary>
+        public INamedTypeSymbol? Owner { get; init; }
+
+        public IEnumerable<Part> Holding(IEnumerable<ITypeSymbol> types) => types.Select(type => this with { Type = type });
     }
 }

@@ -64,6 +64,8 @@ internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
             return false;
         if (FirstState.TypeOf(member) is null)
             return false;
+        if (member is IMethodSymbol factory && factory.Parameters.Any(static parameter => !parameter.IsOptional))
+            return false;
         if (member.Name == "Initial")
             return GivesState(member) || IsStaticMemberOfState(member);
         if (first.StaticOf(state) is { Name: "Initial" })

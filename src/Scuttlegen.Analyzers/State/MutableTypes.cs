@@ -9,42 +9,9 @@ internal static class MutableTypes
 {
     private const int MaxDepth = 8;
 
-    private const string SortedDictionary = "ImmutableSortedDictionary<TKey, TValue>";
-    private const string SortedSet = "ImmutableSortedSet<T>";
-    private const string Sequence = "ImmutableArray<T> or ImmutableList<T>";
-
     private static readonly ImmutableDictionary<string, string> Instead = new Dictionary<string, string>
     {
-        ["System.Collections.Generic.List`1"] = Sequence,
-        ["System.Collections.Generic.LinkedList`1"] = Sequence,
-        ["System.Collections.Generic.IList`1"] = Sequence,
-        ["System.Collections.Generic.ICollection`1"] = Sequence,
-        ["System.Collections.Generic.Queue`1"] = "ImmutableList<T>",
-        ["System.Collections.Generic.PriorityQueue`2"] = SortedSet,
-        ["System.Collections.Generic.Stack`1"] = "ImmutableList<T>",
-        ["System.Collections.Generic.HashSet`1"] = SortedSet,
-        ["System.Collections.Generic.SortedSet`1"] = SortedSet,
-        ["System.Collections.Generic.ISet`1"] = SortedSet,
-        ["System.Collections.Generic.Dictionary`2"] = SortedDictionary,
-        ["System.Collections.Generic.SortedDictionary`2"] = SortedDictionary,
-        ["System.Collections.Generic.SortedList`2"] = SortedDictionary,
-        ["System.Collections.Generic.OrderedDictionary`2"] = SortedDictionary,
-        ["System.Collections.Generic.IDictionary`2"] = SortedDictionary,
-        ["System.Collections.ArrayList"] = Sequence,
-        ["System.Collections.IList"] = Sequence,
-        ["System.Collections.ICollection"] = Sequence,
-        ["System.Collections.BitArray"] = "ImmutableArray<bool>",
-        ["System.Collections.Hashtable"] = SortedDictionary,
-        ["System.Collections.IDictionary"] = SortedDictionary,
-        ["System.Collections.SortedList"] = SortedDictionary,
-        ["System.Collections.Queue"] = "ImmutableList<T>",
-        ["System.Collections.Stack"] = "ImmutableList<T>",
-        ["System.Collections.ObjectModel.Collection`1"] = Sequence,
-        ["System.Collections.Specialized.NameValueCollection"] = SortedDictionary,
-        ["System.Collections.Specialized.OrderedDictionary"] = SortedDictionary,
-        ["System.Collections.Specialized.StringCollection"] = Sequence,
-        ["System.Collections.Specialized.StringDictionary"] = SortedDictionary,
-        ["System.Dynamic.ExpandoObject"] = SortedDictionary,
+        ["System.Dynamic.ExpandoObject"] = KnownCollections.MapAdvice,
         ["System.Text.StringBuilder"] = "string",
         ["System.Memory`1"] = "ImmutableArray<T>",
         ["System.ArraySegment`1"] = "ImmutableArray<T>",
@@ -94,22 +61,20 @@ internal static class MutableTypes
 
     private static string? InsteadOf(INamedTypeSymbol type)
     {
-        for (var at = type; at is not null; at = at.BaseType)
+        foreach (var at in type.WithBases())
         {
             if (at.SpecialType is SpecialType.System_Object or SpecialType.System_ValueType or SpecialType.System_Enum or SpecialType.System_String)
                 return null;
-            var space = at.ContainingNamespace;
-            if (at is { Name: "Builder", ContainingType: { } collection } && IsIn(space, "Immutable", "Collections"))
-                return collection.Name + "<…>, frozen";
-            if (IsIn(space, "Concurrent", "Collections") && at.TypeKind == TypeKind.Class)
-                return at.Name == "ConcurrentDictionary" ? SortedDictionary : Sequence;
-            if (Instead.TryGetValue(space?.FullName() + "." + at.MetadataName, out var instead))
+            if (KnownCollections.IsBuilder(at))
+                return at.ContainingType.Name + "<…>, frozen";
+            if (at.IsIn("System.Collections.Concurrent") && at.TypeKind == TypeKind.Class)
+                return at.Name == "ConcurrentDictionary" ? KnownCollections.MapAdvice : KnownCollections.SequenceAdvice;
+            if (KnownCollections.Of(at)?.Advice is { } advice)
+                return advice;
+            if (Instead.TryGetValue(at.ContainingNamespace?.FullName() + "." + at.MetadataName, out var instead))
                 return instead;
         }
 
         return null;
     }
-
-    public static bool IsIn(INamespaceSymbol? space, string name, string parent) =>
-        space is { ContainingNamespace: { ContainingNamespace: { Name: "System", ContainingNamespace.IsGlobalNamespace: true } } outer } && space.Name == name && outer.Name == parent;
 }

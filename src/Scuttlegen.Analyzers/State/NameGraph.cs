@@ -56,7 +56,7 @@ internal sealed class NameGraph
         var byBase = _declarations.Where(static declaration => declaration.Bases.Length > 0)
             .SelectMany(static declaration => declaration.Bases, static (declaration, parent) => (declaration, parent))
             .ToLookup(static pair => pair.parent, static pair => pair.declaration);
-        HashSet<string> reached = [DeclaredNames.GeneratedCode, .. UsersOf("GossipStoreAttribute"), .. UsersOf("ReducerAttribute")];
+        HashSet<string> reached = [DeclaredNames.GeneratedCode, .. UsersOf(Attributes.Store), .. UsersOf(Attributes.Reducer)];
         var waiting = new Stack<string>(reached);
         while (waiting.Count > 0)
         {

@@ -90,9 +90,9 @@ internal sealed class StateTypes
         var derived = new Dictionary<INamedTypeSymbol, List<INamedTypeSymbol>>(SymbolEqualityComparer.Default);
         foreach (var type in TypesIn(_assembly.GlobalNamespace))
         {
-            if (Names.MayUse(type, "GossipStoreAttribute"))
+            if (Names.MayUse(type, Attributes.Store))
                 AddStored(type, waiting);
-            if (Names.MayUse(type, "ReducerAttribute"))
+            if (Names.MayUse(type, Attributes.Reducer))
                 AddReduced(type, waiting, actions);
             if (type.BaseType is { } parent)
                 AddDerived(derived, parent, type);
@@ -121,7 +121,7 @@ internal sealed class StateTypes
             foreach (var attribute in list.Attributes)
             {
                 var name = attribute.Name is QualifiedNameSyntax qualified ? qualified.Right : attribute.Name is AliasQualifiedNameSyntax aliased ? aliased.Name : attribute.Name;
-                if (name is SimpleNameSyntax { Identifier.ValueText: "GossipStore" or "GossipStoreAttribute" })
+                if (name is SimpleNameSyntax simple && Attributes.IsSpelled(simple.Identifier.ValueText, Attributes.Store))
                     return true;
             }
         }
@@ -133,7 +133,7 @@ internal sealed class StateTypes
     {
         foreach (var data in type.GetAttributes())
         {
-            if (Marks.Is(data, "GossipStoreAttribute") && data.ConstructorArguments is [{ Kind: TypedConstantKind.Type, Value: ITypeSymbol state }, ..])
+            if (data.Is(Attributes.Store) && StoreSymbols.StateOf(data) is { } state)
                 waiting.Push(new(state));
         }
     }
@@ -143,7 +143,7 @@ internal sealed class StateTypes
         foreach (var member in type.GetMembers())
         {
             if (member is IMethodSymbol { IsStatic: true, MethodKind: MethodKind.Ordinary, Parameters: [var state, var action, ..] } method
-                && Marks.Has(member, "ReducerAttribute") && !IsLocal(action.Type) && !HasStateLast(method))
+                && Attributes.Has(member, Attributes.Reducer) && !IsLocal(action.Type) && !HasStateLast(method))
             {
                 waiting.Push(new(state.Type));
                 actions.Push(new(action.Type));
@@ -151,7 +151,7 @@ internal sealed class StateTypes
         }
     }
 
-    private bool IsLocal(ITypeSymbol action) => Names.MayUse(action, "LocalActionAttribute") && Marks.Has(action, "LocalActionAttribute");
+    private bool IsLocal(ITypeSymbol action) => Names.MayUse(action, Attributes.LocalAction) && Attributes.Has(action, Attributes.LocalAction);
 
     // Apply(Paid action, Account state): the generator reports this order. Until it is mended, do not take the action for a state.
     private static bool HasStateLast(IMethodSymbol reducer) =>

@@ -44,5 +44,5 @@ internal static class Storage
     };
 
     /// <summary>Whether the member is this peer's own, so that nothing shared depends on it.</summary>
-    public static bool IsLocalSlice(ISymbol member) => member is IPropertySymbol property && Effects.LocalSlices.IsLocal(property);
+    public static bool IsLocalSlice(ISymbol member) => member is IPropertySymbol property && Attributes.IsLocalSlice(property);
 }

@@ -20,7 +20,7 @@ internal sealed class UnsetMembers(Compilation compilation)
             || !property.ContainingType.AllInterfaces.All(static contract => contract.Name == "IEquatable")
             || property.DeclaringSyntaxReferences is not [var declaration]
             || declaration.GetSyntax() is not PropertyDeclarationSyntax { Initializer: null }
-            || !AutoProperties.IsAuto(property))
+            || !AutoProperties.HasNoBodies(property))
             return false;
         var written = _written.GetOrAdd(member.Name, FindWritten);
         return !written.Contains(member) && !written.Contains(null) && !NamesOf(property.ContainingType.Name).Any(IsGivenToMethod);

@@ -48,7 +48,7 @@ public sealed class AsyncSubscriberRule : DiagnosticAnalyzer
             return;
         if (context.SemanticModel.GetOperation(context.Node, context.CancellationToken) is not IInvocationOperation call)
             return;
-        if (!Marks.IsOfToolkit(call.TargetMethod))
+        if (!Namespaces.IsOfToolkit(call.TargetMethod))
             return;
 
         foreach (var subscriber in call.Arguments.Where(IsAction).Select(static argument => argument.Value))

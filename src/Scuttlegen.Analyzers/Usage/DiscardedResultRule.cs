@@ -41,7 +41,7 @@ public sealed class DiscardedResultRule : DiagnosticAnalyzer
     private static void Analyze(OperationAnalysisContext context)
     {
         var value = context.Operation;
-        if (value.Type is not { } type || !Marks.IsOfToolkit(type))
+        if (value.Type is not { } type || !Namespaces.IsOfToolkit(type))
             return;
 
         var isOurCall = IsCopyingCall(value);
@@ -69,7 +69,7 @@ public sealed class DiscardedResultRule : DiagnosticAnalyzer
 
         var method = call.TargetMethod.OriginalDefinition;
         var receiver = method.IsExtensionMethod ? method.Parameters[0].Type : method.ContainingType;
-        return Marks.IsOfToolkit(method) && receiver.Name == method.ReturnType.Name;
+        return Namespaces.IsOfToolkit(method) && receiver.Name == method.ReturnType.Name;
     }
 
     private static bool IsDropped(IOperation value) => value.Parent switch

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Language;
 
 namespace Scuttlegen.Analyzers.Usage;
 
@@ -57,7 +58,7 @@ internal sealed record ReducerCall(IInvocationOperation Call, IOperation State, 
     {
         if (Variables.AssignedFrom(Call) is not { } state)
             return false;
-        if (!SymbolEqualityComparer.Default.Equals(state, Variables.NamedBy(State)))
+        if (!SymbolEqualityComparer.Default.Equals(state, Locals.NamedBy(State)))
             return false;
 
         return Variables.LoopsAround(Call).Any(loop => !Declares(loop, state));
@@ -81,7 +82,7 @@ internal sealed record ReducerCall(IInvocationOperation Call, IOperation State, 
 
     private IEnumerable<ISymbol?> OtherArguments() => Call.Arguments
         .Where(argument => argument.Value != State)
-        .Select(static argument => Variables.NamedBy(argument.Value));
+        .Select(static argument => Locals.NamedBy(argument.Value));
 
     private static bool Declares(SyntaxNode loop, ISymbol variable) =>
         variable.Locations.Any(declared => loop.Span.Contains(declared.SourceSpan));

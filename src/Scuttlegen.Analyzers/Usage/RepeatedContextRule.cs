@@ -38,7 +38,7 @@ public sealed class RepeatedContextRule : DiagnosticAnalyzer
         foreach (var body in context.OperationBlocks)
         {
             var calls = ReducerCall.AllIn(body, context.CancellationToken);
-            foreach (var later in calls.Where(call => calls.Exists(call.Follows)))
+            foreach (var later in calls.Where(call => calls.Exists(call.Follows) && !ContextUses.AreHarmless(call, context)))
             {
                 Report(
                     later,

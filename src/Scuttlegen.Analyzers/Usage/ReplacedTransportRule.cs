@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Language;
 using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Usage;
@@ -41,7 +42,7 @@ public sealed class ReplacedTransportRule : DiagnosticAnalyzer
     }
 
     internal static bool SetsTransport(IOperation? step) =>
-        step is IInvocationOperation call && Setters.Contains(call.TargetMethod.Name) && Marks.IsOfToolkit(call.TargetMethod);
+        step is IInvocationOperation call && Setters.Contains(call.TargetMethod.Name) && Namespaces.IsOfToolkit(call.TargetMethod);
 
     private static void Analyze(SyntaxNodeAnalysisContext context)
     {
@@ -70,7 +71,7 @@ public sealed class ReplacedTransportRule : DiagnosticAnalyzer
     // An application's own method may wrap the transport, so the search ends there.
     private static IOperation? InputOf(IOperation step) => step switch
     {
-        IInvocationOperation call when Marks.IsOfToolkit(call.TargetMethod) => call.Arguments.FirstOrDefault()?.Value,
+        IInvocationOperation call when Namespaces.IsOfToolkit(call.TargetMethod) => call.Arguments.FirstOrDefault()?.Value,
         IWithOperation copy => copy.Operand,
         ILocalReferenceOperation or IParameterReferenceOperation => AssignedJustBefore(step),
         _ => null,
@@ -87,7 +88,7 @@ public sealed class ReplacedTransportRule : DiagnosticAnalyzer
         if (preceding is not IExpressionStatementOperation { Operation: ISimpleAssignmentOperation assignment })
             return null;
 
-        var isSame = SymbolEqualityComparer.Default.Equals(Variables.NamedBy(assignment.Target), Variables.NamedBy(variable));
+        var isSame = SymbolEqualityComparer.Default.Equals(Locals.NamedBy(assignment.Target), Locals.NamedBy(variable));
         return isSame ? assignment.Value : null;
     }
 }

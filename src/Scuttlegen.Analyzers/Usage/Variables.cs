@@ -8,18 +8,11 @@ namespace Scuttlegen.Analyzers.Usage;
 /// <summary>Questions about the locals and parameters of ordinary code, answered by the order of its text.</summary>
 internal static class Variables
 {
-    public static ISymbol? NamedBy(IOperation? operation) => operation switch
-    {
-        ILocalReferenceOperation reference => reference.Local,
-        IParameterReferenceOperation reference => reference.Parameter,
-        _ => null,
-    };
-
     /// <summary>The variable to which a statement assigns this value.</summary>
     public static ISymbol? AssignedFrom(IOperation value) => value.Parent switch
     {
         IVariableInitializerOperation { Parent: IVariableDeclaratorOperation declarator } => declarator.Symbol,
-        ISimpleAssignmentOperation { Parent: IExpressionStatementOperation } assignment => NamedBy(assignment.Target),
+        ISimpleAssignmentOperation { Parent: IExpressionStatementOperation } assignment => Locals.NamedBy(assignment.Target),
         _ => null,
     };
 
@@ -35,9 +28,9 @@ internal static class Variables
     public static IOperation? ValueAt(IOperation use, IOperation place)
     {
         var resolved = Resolve(use);
-        if (NamedBy(resolved) is null)
+        if (Locals.NamedBy(resolved) is null)
             return resolved;
-        if (NamedBy(use) is not { } variable)
+        if (Locals.NamedBy(use) is not { } variable)
             return null;
 
         return place.Root().Descendants()
@@ -53,9 +46,7 @@ internal static class Variables
         if (isReference || IsCapturedAt(variable, place))
             return true;
         var start = LoopsAround(place).LastOrDefault()?.SpanStart ?? place.Syntax.Span.End;
-        return place.Root().Descendants()
-            .Where(use => SymbolEqualityComparer.Default.Equals(NamedBy(use), variable))
-            .Any(use => use.Syntax.SpanStart >= start || IsCapturedAt(variable, use));
+        return Values.Body.Around(place).UsesOf(variable).Any(use => use.Syntax.SpanStart >= start || IsCapturedAt(variable, use));
     }
 
     /// <summary>The innermost loop comes first.</summary>

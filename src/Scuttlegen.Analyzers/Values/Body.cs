@@ -1,13 +1,18 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Language;
 
 namespace Scuttlegen.Analyzers.Values;
 
-/// <summary>A member's operations in source order, what it returns, and what its locals are given.</summary>
+/// <summary>A member's operations in source order, what it returns, and the one index of its variables.</summary>
 internal sealed class Body
 {
+    private static readonly ConditionalWeakTable<IOperation, Body> ByRoot = new();
+
     private readonly Lazy<Dictionary<ILocalSymbol, List<Given>>> _locals;
+    private readonly Lazy<ILookup<ISymbol?, IOperation>> _mentions;
 
     public Body(IEnumerable<IOperation> roots)
     {
@@ -28,6 +33,7 @@ internal sealed class Body
         Returned = returned.ToImmutable();
         // Only who has to know where a value comes from asks what locals are given: of most bodies nobody does.
         _locals = new(FindGiven);
+        _mentions = new(() => Operations.Where(static one => VariableOf(one) is not null).ToLookup(VariableOf, SymbolEqualityComparer.Default));
     }
 
     public ImmutableArray<IOperation> Operations { get; }
@@ -35,7 +41,22 @@ internal sealed class Body
     /// <summary>Of these, the calls, copies, returns and expression statements.</summary>
     public ImmutableArray<IOperation> Steps { get; }
 
+    /// <summary>The operations that may run another body.</summary>
+    public IOperation[] Uses => field ??= [.. Operations.Where(static operation => operation.Kind
+        is OperationKind.Invocation or OperationKind.PropertyReference or OperationKind.ObjectCreation or OperationKind.MethodReference)];
+
     public ImmutableArray<IOperation> Returned { get; }
+
+    /// <summary>The whole body that holds an operation.</summary>
+    public static Body Around(IOperation operation) => ByRoot.GetValue(operation.Root(), static root => new Body([root]));
+
+    /// <summary>The places that read or assign a local or parameter.</summary>
+    public IEnumerable<IOperation> UsesOf(ISymbol variable) => _mentions.Value[variable].Where(static use => use is not IVariableDeclaratorOperation);
+
+    /// <summary>The declarator of a variable, and the assignments, increments and <c>ref</c> or <c>out</c> arguments that write it.</summary>
+    public IEnumerable<IOperation> WritesOf(ISymbol variable) => _mentions.Value[variable]
+        .Select(static use => use is IVariableDeclaratorOperation ? use : Locals.WriterOf(use))
+        .OfType<IOperation>();
 
     /// <summary>
     /// Every value that the local is given, wherever that is. What it is declared with does not count if it is given another that does not
@@ -54,7 +75,9 @@ internal sealed class Body
     /// <summary>One value of a local. Not whole: a part of it, an element of it, or what a call with it has written.</summary>
     public readonly record struct Given(IOperation Value, bool IsWhole, bool IsDeclaration = false);
 
-    private static bool Mentions(IOperation value, ILocalSymbol local) =>
+    private static ISymbol? VariableOf(IOperation operation) => (operation as IVariableDeclaratorOperation)?.Symbol ?? Locals.NamedBy(operation);
+
+    public static bool Mentions(IOperation value, ILocalSymbol local) =>
         value.DescendantsAndSelf().Any(operation => operation is ILocalReferenceOperation reference && SymbolEqualityComparer.Default.Equals(reference.Local, local));
 
     private static bool IsInFunction(IOperation operation, IOperation root)
@@ -141,7 +164,7 @@ internal sealed class Body
             if (values is ITupleOperation tuple && tuple.Elements.Length == parts.Elements.Length)
                 AddDeconstructed(part, tuple.Elements[index], whole, locals);
             else if (Target(part) is { } local)
-                Add(locals, local, new Given(index == 0 && State.CrdtTypes.IsMutation(values.Type) ? values : whole, IsWhole: index == 0 && State.CrdtTypes.IsMutation(values.Type)));
+                Add(locals, local, new Given(index == 0 && CrdtTypes.IsMutation(values.Type) ? values : whole, IsWhole: index == 0 && CrdtTypes.IsMutation(values.Type)));
         }
     }
 

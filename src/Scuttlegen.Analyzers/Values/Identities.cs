@@ -93,7 +93,7 @@ internal sealed class Identities(OriginReader origins, FlowTypes types)
         {
             at = MemberUse.Strip(at) is ILocalReferenceOperation local ? Locals.OnlyValueOf(local) : at;
             if (MemberUse.Strip(at) is not IInvocationOperation { Instance: { } receiver } update
-                || !MutableTypes.IsIn(update.TargetMethod.ContainingNamespace, "Immutable", "Collections")
+                || !update.TargetMethod.IsIn("System.Collections.Immutable")
                 || update.Arguments.Any(argument => types.IsIdentityCompared(MemberUse.Strip(argument.Value)?.Type)))
                 return false;
             if (LoopUpdates.IsSame(receiver, collection))

@@ -35,7 +35,7 @@ internal sealed partial class OriginReader
         public List<Origin> ElementsOf(IOperation? sequence, Frame frame, IOperation choice)
         {
             var found = new List<Origin>();
-            if (MemberUse.Strip(sequence) is ILocalReferenceOperation { Local: var local } && !IsImmutable(local.Type))
+            if (MemberUse.Strip(sequence) is ILocalReferenceOperation { Local: var local } && !KnownCollections.IsImmutable(local.Type))
             {
                 foreach (var added in AddedTo(local, frame))
                     found.AddRange(added);

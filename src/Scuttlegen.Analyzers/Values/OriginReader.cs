@@ -32,7 +32,13 @@ internal sealed partial class OriginReader(Bodies bodies, Dispatch dispatch)
             body = _read.GetOrAdd(method, roots.Count == 0 ? null : new Body(roots));
         }
 
-        return body is null ? null : new Frame(method, body, call, caller);
+        return body is null ? null : new Frame(method, body, new Pass(Pass.Oldest))
+        {
+            Call = call,
+            Caller = caller,
+            Receiver = (call as IInvocationOperation)?.Instance ?? (call as IPropertyReferenceOperation)?.Instance,
+            Arguments = (call as IInvocationOperation)?.Arguments ?? [],
+        };
     }
 
     /// <summary>The objects that <paramref name="value"/> may be; none for <see langword="null"/>.</summary>
@@ -379,7 +385,7 @@ internal sealed partial class OriginReader(Bodies bodies, Dispatch dispatch)
                     call).Concat(call.Arguments.Where(static argument =>
                     argument.Parameter is { Name: "defaultValue" }).SelectMany(argument => OriginsOf(argument.Value, frame)));
             // What changes nothing of an immutable collection gives it back.
-            if (IsImmutable(source.Type) && SymbolEqualityComparer.Default.Equals(source.Type?.OriginalDefinition,
+            if (KnownCollections.IsImmutable(source.Type) && SymbolEqualityComparer.Default.Equals(source.Type?.OriginalDefinition,
                 method.ReturnType.OriginalDefinition))
                 return OriginsOf(source, frame).Append(Origin.Made(call, frame));
             return FlowTypes.IsSequence(method.ReturnType) ? [Origin.Made(call, frame)] : [Origin.Returned(call, frame)];
@@ -423,7 +429,4 @@ internal sealed partial class OriginReader(Bodies bodies, Dispatch dispatch)
     private Bodies Sources => bodies;
 
     private bool IsOurs(IMethodSymbol method) => bodies.IsOurs(method.ContainingType);
-
-    private static bool IsImmutable(ITypeSymbol? type) => type?.ContainingNamespace?.FullName() == "System.Collections.Immutable"
-        && type.Name != "Builder";
 }

@@ -1,8 +1,6 @@
-using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
-using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Values;
@@ -13,54 +11,16 @@ namespace Scuttlegen.Analyzers.Values;
 /// </summary>
 internal sealed class ValueReader
 {
-    private const int MaxDepth = 6;
     private const int MaxSources = 200;
 
     private static readonly ConditionalWeakTable<Compilation, ValueReader> Readers = new();
 
-    private readonly Bodies _bodies;
-    private readonly CrdtTypes? _crdts;
-    private readonly ConcurrentDictionary<ISymbol, Body?> _read = new(SymbolEqualityComparer.Default);
+    private ValueReader(Compilation compilation) => Callees = new(compilation);
 
-    private ValueReader(Compilation compilation)
-    {
-        _bodies = Bodies.For(compilation);
-        _crdts = CrdtTypes.In(compilation);
-    }
+    public Callees Callees { get; }
 
     /// <summary>The reader that all rules share for <paramref name="compilation"/>.</summary>
     public static ValueReader For(Compilation compilation) => Readers.GetValue(compilation, static key => new ValueReader(key));
-
-    public Frame? FrameOf(IMethodSymbol entry, CancellationToken cancellation)
-    {
-        var method = entry.PartialImplementationPart ?? entry;
-        return BodyOf(method, cancellation) is { } body ? new Frame(method, body) : null;
-    }
-
-    /// <summary>The frame of what <paramref name="operation"/> calls: a method or computed property in source that no override can replace.</summary>
-    public Frame? Enter(IOperation operation, Frame frame, CancellationToken cancellation) =>
-        Enter(operation, frame, entersStates: false, cancellation);
-
-    /// <summary>With <paramref name="entersStates"/>, also enters the methods that the user wrote in a <c>[CrdtState]</c>.</summary>
-    public Frame? Enter(IOperation operation, Frame frame, bool entersStates, CancellationToken cancellation)
-    {
-        var called = operation switch
-        {
-            IInvocationOperation call => call.TargetMethod,
-            IPropertyReferenceOperation { Instance: not null } reference when Storage.TypeOf(reference.Property.OriginalDefinition) is null => reference.Property.GetMethod,
-            _ => null,
-        };
-        if (called is null || frame.Depth >= MaxDepth || called.MethodKind is not (MethodKind.Ordinary or MethodKind.PropertyGet) || !IsFixed(called))
-            return null;
-        var method = called.OriginalDefinition.PartialImplementationPart ?? called.OriginalDefinition;
-        if (!_bodies.HasSource(method) || frame.Runs(method))
-            return null;
-        var isHelper = entersStates && CrdtTypes.IsState(method.ContainingType) && !Marks.IsGenerated(method);
-        // What a CRDT does is its own affair, and what counts is that its operation was called.
-        if (!isHelper && _crdts is not null && _crdts.IsCrdt(method.ContainingType))
-            return null;
-        return BodyOf(method, cancellation) is { } body ? new Frame(method, body, operation, frame) : null;
-    }
 
     /// <summary>The operations that <paramref name="value"/> may be the result of.</summary>
     public List<(IOperation Operation, Frame Frame)> SourcesOf(IOperation value, Frame frame, CancellationToken cancellation)
@@ -73,21 +33,10 @@ internal sealed class ValueReader
     /// <summary>What <paramref name="value"/> was reached from: its own root if it is a member, an element or the result of a call on something.</summary>
     public Roots RootsOf(IOperation value, Frame frame, CancellationToken cancellation) => RootsOf(value, frame, [], cancellation);
 
-    private static bool IsFixed(IMethodSymbol method) =>
-        !method.IsAbstract && (method.IsSealed || !(method.IsVirtual || method.IsOverride) || method.ContainingType.IsSealed);
-
-    private Body? BodyOf(IMethodSymbol method, CancellationToken cancellation)
-    {
-        if (_read.TryGetValue(method, out var known))
-            return known;
-        var roots = _bodies.Of(method, cancellation).ToList();
-        return _read.GetOrAdd(method, roots.Count == 0 ? null : new Body(roots));
-    }
-
     private void Collect(IOperation? value, Frame frame, List<(IOperation, Frame)> sources, HashSet<(IOperation, Frame)> seen, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        if (value is null || !seen.Add((value, frame)) || seen.Count > MaxSources)
+        if (value is null || !seen.Add((value, frame)) || seen.Count > MaxSources * frame.Pass.Scale)
             return;
         switch (value)
         {
@@ -118,18 +67,24 @@ internal sealed class ValueReader
             case IConditionalAccessInstanceOperation:
                 Collect(ConditionalReceiverOf(value), frame, sources, seen, cancellation);
                 break;
-            case ILocalReferenceOperation local when frame.Body.GivenTo(local.Local) is { Count: > 0 } given:
+            case ILocalReferenceOperation { Local: var local } when frame.Declaring(local) is var owner && owner.Body.GivenTo(local) is { Count: > 0 } given:
                 foreach (var each in given)
                 {
                     if (each.IsWhole)
-                        Collect(each.Value, frame, sources, seen, cancellation);
+                        Collect(each.Value, owner, sources, seen, cancellation);
                     else
-                        sources.Add((each.Value, frame));
+                        sources.Add((each.Value, owner));
                 }
 
                 break;
-            case IParameterReferenceOperation parameter when frame.ArgumentFor(parameter.Parameter) is { } argument:
-                Collect(argument, frame.Caller!, sources, seen, cancellation);
+            case IParameterReferenceOperation { Parameter: var parameter } when frame.Declaring(parameter) is var owner:
+                if (owner.ArgumentFor(parameter) is { } argument)
+                    Collect(argument, owner.Caller!, sources, seen, cancellation);
+                else
+                    sources.Add((value, owner));
+                break;
+            case IInstanceReferenceOperation when frame.Outer is { } outer:
+                Collect(value, outer, sources, seen, cancellation);
                 break;
             case IInstanceReferenceOperation { ReferenceKind: InstanceReferenceKind.ContainingTypeInstance } when frame.Receiver is { } receiver:
                 Collect(receiver, frame.Caller!, sources, seen, cancellation);
@@ -137,9 +92,9 @@ internal sealed class ValueReader
             case IPropertyReferenceOperation { Property.Name: "Value", Instance: { } mutation } when CrdtTypes.IsMutation(mutation.Type):
                 Collect(mutation, frame, sources, seen, cancellation);
                 break;
-            case IInvocationOperation or IPropertyReferenceOperation when Enter(value, frame, cancellation) is { Body.Returned: { Length: > 0 } returned } callee:
-                foreach (var each in returned)
-                    Collect(each, callee, sources, seen, cancellation);
+            case IInvocationOperation or IPropertyReferenceOperation when ResultsOf(value, frame, cancellation) is { Count: > 0 } results:
+                foreach (var (result, callee) in results)
+                    Collect(result, callee, sources, seen, cancellation);
                 break;
             case IThrowOperation:
                 break;
@@ -147,6 +102,18 @@ internal sealed class ValueReader
                 sources.Add((value, frame));
                 break;
         }
+    }
+
+    private List<(IOperation Result, Frame Callee)>? ResultsOf(IOperation call, Frame frame, CancellationToken cancellation)
+    {
+        List<(IOperation, Frame)>? results = null;
+        foreach (var callee in Callback.FoldIn(call) is { } fold ? Callees.Of(fold, frame, cancellation) : Callees.Of(call, frame, cancellation))
+        {
+            foreach (var result in callee.Body.Returned)
+                (results ??= []).Add((result, callee));
+        }
+
+        return results;
     }
 
     private Roots RootsOf(IOperation value, Frame frame, HashSet<IOperation> seen, CancellationToken cancellation)
@@ -170,8 +137,10 @@ internal sealed class ValueReader
                 return Of(instance);
             case IMemberReferenceOperation:
                 return Roots.Static;
-            case IInvocationOperation call when CrdtTypes.ReceiverOf(call) is { } instance:
+            case IInvocationOperation call when CrdtCalls.ReceiverOf(call) is { } instance:
                 return Of(instance);
+            case IInvocationOperation { Arguments: [var collection, ..] } update when KnownCollections.IsUpdate(update.TargetMethod):
+                return Of(collection.Value);
             case IInvocationOperation call:
                 return call.Arguments.Aggregate(Roots.None, (all, argument) => all | Of(argument.Value)) is var given and not Roots.None ? given : Roots.Static;
             case IWithOperation copy:
@@ -196,6 +165,8 @@ internal sealed class ValueReader
             case IParameterReferenceOperation { Parameter: var parameter }:
                 if (parameter.Type is { Name: "ReplayContext", ContainingNamespace.Name: "Scuttlegen" })
                     return Roots.Context;
+                if (frame.SequenceFor(parameter) is { } sequence)
+                    return RootsOf(sequence, frame.Caller!, seen, cancellation);
                 if (frame.Caller is not null || !frame.IsOwn(parameter))
                     return Roots.Other;
                 return parameter.Ordinal switch { 0 => Roots.State, 1 => Roots.Action, _ => Roots.Other };

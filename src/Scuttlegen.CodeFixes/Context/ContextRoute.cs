@@ -43,7 +43,7 @@ internal sealed class ContextRoute(Compilation compilation, CancellationToken ca
 
     /// <summary>Whether stores call the method, and pass it a context if it takes one.</summary>
     public static bool GetsContext(IMethodSymbol method) => method.GetAttributes()
-        .Any(static data => data.AttributeClass?.ToDisplayString() is "Scuttlegen.ReducerAttribute" or "Scuttlegen.GuardAttribute");
+        .Any(static data => data.Is(Attributes.Reducer) || data.Is(Attributes.Guard));
 
     private static MethodDeclarationSyntax? MethodAround(SyntaxNode place) =>
         place.FirstAncestorOrSelf<MemberDeclarationSyntax>() as MethodDeclarationSyntax;

@@ -19,7 +19,7 @@ public sealed class OwnIdFix() : SinkFix(RuleIds.ReplicaIdMixedUp)
             yield break;
         if (id.FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } method)
             yield break;
-        if (Marks.IsForOldLogs(model.GetDeclaredSymbol(method, cancellation)!))
+        if (Reducers.IsForOldLogs(model.GetDeclaredSymbol(method, cancellation)!))
             yield break;
         if (model.GetTypeInfo(id, cancellation).ConvertedType is not { Name: "Source" or "Stamp" or "Dot" } type)
             yield break;

@@ -25,7 +25,7 @@ internal static class PredictedIds
         from model in References.FilesWith(compilation, cancellation, "new")
         from syntax in model.SyntaxTree.GetRoot(cancellation).DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>()
         let creation = model.GetOperation(syntax, cancellation)
-        where creation?.Type is { } type && Marks.Has(type, "GossipActionAttribute")
+        where creation?.Type is { } type && Attributes.Has(type, Attributes.Action)
         from member in creation.Descendants().Select(MemberSetToConstant).OfType<ISymbol>()
         select member;
 

@@ -23,7 +23,7 @@ internal sealed record CrdtWriteCall(
             return null;
         var method = ContextForms.Resolve(call.TargetMethod);
         if (method.IsStatic || !CrdtTypes.IsInLibrary(method.ContainingType)
-            || CrdtTypes.ReceiverOf(call)?.Syntax is not ExpressionSyntax receiver)
+            || CrdtCalls.ReceiverOf(call)?.Syntax is not ExpressionSyntax receiver)
             return null;
         var dot = ContextForms.ArgumentOf(call, "dot");
         if (dot is not (null or IInvocationOperation { TargetMethod: { Name: "From", ContainingType.Name: "Dot" } }))

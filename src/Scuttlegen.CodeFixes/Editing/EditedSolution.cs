@@ -43,7 +43,8 @@ internal static class EditedSolution
     public static Task<Solution?> TryApplyAsync(
         Project project, IReadOnlyCollection<NodeEdit> edits, IReadOnlyCollection<string> names, CancellationToken cancellation) =>
         ApplyCheckedAsync(
-            project, edits, names, [model => ErrorsIn(model, cancellation), model => LostChanges.In(model, names, cancellation)],
+            project, edits, names,
+            [model => ErrorsIn(model, cancellation), model => OtherErrorsIn(model, cancellation), model => LostChanges.In(model, names, cancellation)],
             cancellation);
 
     private static async Task<Solution?> ApplyCheckedAsync(
@@ -71,6 +72,10 @@ internal static class EditedSolution
 
         return edited;
     }
+
+    // A fix that mends assignments must not put other errors in their place.
+    private static int OtherErrorsIn(SemanticModel model, CancellationToken cancellation) => model.GetDiagnostics(null, cancellation)
+        .Count(static found => found.Severity == DiagnosticSeverity.Error && !ReadOnlyAssignments.IsError(found));
 
     private static int ErrorsIn(SemanticModel model, CancellationToken cancellation) =>
         model.GetDiagnostics(cancellationToken: cancellation).Count(static diagnostic => diagnostic.Severity == DiagnosticSeverity.Error);

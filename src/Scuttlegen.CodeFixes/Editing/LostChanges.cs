@@ -19,7 +19,7 @@ internal static class LostChanges
     {
         if (value is IInvocationOperation { TargetMethod: { ReturnsVoid: false } method } && names.Contains(method.Name))
             return IsDropped(value) && !method.Parameters.Any(static parameter => parameter.RefKind == RefKind.Ref);
-        if (!CollectionCalls.IsImmutable(value.Type))
+        if (!KnownCollections.IsImmutable(value.Type))
             return false;
         return value.Parent switch
         {

@@ -22,9 +22,17 @@ internal static class References
         from model in FilesWith(compilation, cancellation, member.Name)
         from name in model.SyntaxTree.GetRoot(cancellation).DescendantNodes(static node => !IsNameOf(node)).OfType<SimpleNameSyntax>()
         where name.Identifier.ValueText == member.Name
-        let named = model.GetSymbolInfo(name, cancellation).Symbol
+        let named = SymbolOf(name, model, cancellation)
         where SymbolEqualityComparer.Default.Equals(((named as IMethodSymbol)?.ReducedFrom ?? named)?.OriginalDefinition, member)
         select (WholeOf(name), model);
+
+    /// <summary>The symbol of a node, even if it is the target of an assignment that does not compile.</summary>
+    public static ISymbol? SymbolOf(SyntaxNode node, SemanticModel model, CancellationToken cancellation) =>
+        model.GetSymbolInfo(node, cancellation) switch
+        {
+            { CandidateReason: CandidateReason.NotAVariable, CandidateSymbols: [var assigned] } => assigned,
+            var found => found.Symbol,
+        };
 
     /// <summary>The expressions that create the type, or one that derives from it.</summary>
     public static IEnumerable<(BaseObjectCreationExpressionSyntax Creation, SemanticModel Model)> CreationsOf(
@@ -35,11 +43,8 @@ internal static class References
         select (creation, model);
 
     /// <summary>The definitions of a type and its base types.</summary>
-    public static IEnumerable<INamedTypeSymbol> WithBases(ITypeSymbol? type)
-    {
-        for (var part = type as INamedTypeSymbol; part is not null; part = part.BaseType)
-            yield return part.OriginalDefinition;
-    }
+    public static IEnumerable<INamedTypeSymbol> WithBases(ITypeSymbol? type) =>
+        type.WithBases().Select(static part => part.OriginalDefinition);
 
     private static bool IsNameOf(SyntaxNode node) =>
         node is InvocationExpressionSyntax { Expression: IdentifierNameSyntax { Identifier.Text: "nameof" } };

@@ -37,7 +37,7 @@ public sealed class ServerTimeFix() : SinkFix(RuleIds.GuardTrustsClock)
     private static bool ServesOnlyGuards(SyntaxNode place, SemanticModel model, HashSet<SyntaxNode> seen, CancellationToken cancellation) =>
         place.FirstAncestorOrSelf<MethodDeclarationSyntax>() is { } declaration
         && model.GetDeclaredSymbol(declaration, cancellation) is { } method
-        && !Marks.Has(method, "ReducerAttribute")
-        && (!seen.Add(declaration) || Marks.Has(method, "GuardAttribute")
+        && !Attributes.Has(method, Attributes.Reducer)
+        && (!seen.Add(declaration) || Attributes.Has(method, Attributes.Guard)
             || References.To(method, model.Compilation, cancellation).All(one => ServesOnlyGuards(one.Use, one.Model, seen, cancellation)));
 }

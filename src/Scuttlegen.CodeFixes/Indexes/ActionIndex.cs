@@ -26,7 +26,7 @@ internal sealed record ActionIndex(ParameterSyntax Declaration, MethodDeclaratio
     {
         if (value is not IPropertyReferenceOperation { Instance: IParameterReferenceOperation action, Property: var member })
             return null;
-        if (!Marks.Has(action.Parameter.ContainingSymbol, "ReducerAttribute"))
+        if (!Attributes.Has(action.Parameter.ContainingSymbol, Attributes.Reducer))
             return null;
         if (member is not { ContainingType.IsSealed: true, DeclaringSyntaxReferences: [var declared] })
             return null;

@@ -71,5 +71,5 @@ internal sealed class IndexedList(IOperation list, ITypeSymbol idType)
     };
 
     private static IEnumerable<IOperation> UsesOf(IOperation variable) => variable.Root().Descendants()
-        .Where(use => SymbolEqualityComparer.Default.Equals(Variables.NamedBy(use), Variables.NamedBy(variable)));
+        .Where(use => SymbolEqualityComparer.Default.Equals(Locals.NamedBy(use), Locals.NamedBy(variable)));
 }

@@ -72,14 +72,9 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
     private static bool IsAction(IOperation argument) =>
         argument.Type is { } type && type.AllInterfaces.Append(type).Any(static contract => contract.Name == "IGossipAction");
 
-    private static ITypeSymbol? StateOf(ITypeSymbol? dispatcher) => BasesOf(dispatcher).FirstOrDefault(IsDispatcher)?.TypeArguments.Last();
-
-    private static IEnumerable<INamedTypeSymbol> BasesOf(ITypeSymbol? type)
-    {
-        for (var part = type as INamedTypeSymbol; part is not null; part = part.BaseType)
-            yield return part;
-    }
+    private static ITypeSymbol? StateOf(ITypeSymbol? dispatcher) =>
+        dispatcher.WithBases().FirstOrDefault(IsDispatcher)?.TypeArguments.Last();
 
     private static bool IsDispatcher(INamedTypeSymbol type) => type is { Name: "Store" or "SimulatedNetwork" or "UndoStack", Arity: > 0 }
-        && type.ContainingNamespace.ToDisplayString().Split('.')[0] == "Scuttlegen";
+        && type.OutermostNamespace() == "Scuttlegen";
 }

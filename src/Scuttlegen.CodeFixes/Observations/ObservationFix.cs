@@ -23,7 +23,7 @@ public sealed class ObservationFix() : FixProvider(RuleIds.ObservedFromState)
         var root = await model.SyntaxTree.GetRootAsync(cancellation).ConfigureAwait(false);
         if (root.FindNode(request.Span).FirstAncestorOrSelf<MethodDeclarationSyntax>() is not { } reducer
             || model.GetDeclaredSymbol(reducer, cancellation) is not { Parameters: [_, { Type: INamedTypeSymbol action }, ..] } symbol
-            || Marks.IsForOldLogs(symbol))
+            || Reducers.IsForOldLogs(symbol))
             return [];
         if (await ActionUses.FindAsync(action, request.Solution, cancellation).ConfigureAwait(false) is not { } uses)
             return [];

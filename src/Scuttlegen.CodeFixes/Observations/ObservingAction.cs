@@ -68,7 +68,7 @@ internal sealed class ObservingAction
     private static IEnumerable<ObservedWrite> WritesIn(MethodDeclarationSyntax method, SemanticModel model, CancellationToken cancellation)
     {
         var reducer = model.GetDeclaredSymbol(method, cancellation)!;
-        var calls = Marks.Has(reducer, "ReducerAttribute") ? model.GetOperation(method, cancellation).Descendants() : [];
+        var calls = Attributes.Has(reducer, Attributes.Reducer) ? model.GetOperation(method, cancellation).Descendants() : [];
         return calls.OfType<IInvocationOperation>().Select(call => ObservedWrite.Of(call, reducer, model)).OfType<ObservedWrite>();
     }
 
@@ -102,7 +102,7 @@ internal sealed class ObservingAction
     private RecordDeclarationSyntax WithNewKind(RecordDeclarationSyntax action)
     {
         var kinds = action.AttributeLists.SelectMany(static list => list.Attributes)
-            .Where(static mark => mark.Name.GetLastToken().ValueText is "GossipAction" or "GossipActionAttribute")
+            .Where(static mark => Attributes.IsSpelled(mark.Name.GetLastToken().ValueText, Attributes.Action))
             .SelectMany(static mark => mark.ArgumentList?.Arguments ?? default)
             .Where(static argument => argument.NameEquals is null)
             .Select(static argument => argument.Expression);

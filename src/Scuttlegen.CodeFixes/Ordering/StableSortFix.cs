@@ -30,7 +30,7 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
         var order = arguments.Skip(isArray ? 1 : 0).ToList();
         if (sorted is null || order.Count > 1 || arguments.Any(static argument => argument.NameColon is not null))
             yield break;
-        var isImmutable = CollectionCalls.IsImmutable(method.ContainingType);
+        var isImmutable = KnownCollections.IsImmutable(method.ContainingType);
         if (isImmutable ? call.Parent is ExpressionStatementSyntax : !SortsOwnLocal(call, sorted, method, model, cancellation))
             yield break;
 
@@ -41,6 +41,7 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
         var linq = TypeReference.At(call.SpanStart, "System.Linq", "Enumerable", model);
         var comparers = TypeReference.At(call.SpanStart, "System.Collections.Generic", "Comparer", model);
         var elementName = element.ToMinimalDisplayString(model, call.SpanStart);
+        var sortKey = by == SortedBy.Comparison ? SortKey.Of(order[0].Expression, model, cancellation) : null;
         var edit = NodeEdit.Of(call, old =>
         {
             var comparison = by == SortedBy.Nothing ? null : old.ArgumentList.Arguments.Last().Expression.WithoutTrivia();
@@ -48,7 +49,8 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
                 comparison = SyntaxFactory.ParseExpression($"{comparers.Name}<{elementName}>").Call("Create", comparison!);
             var key = SyntaxFactory.ParseExpression("item => item");
             var source = (isArray ? sorted : ((MemberAccessExpressionSyntax)old.Expression).Expression).WithoutTrivia();
-            var ordered = comparison is null ? source.Call("OrderBy", key) : source.Call("OrderBy", key, comparison);
+            var ordered = sortKey?.Sort(source)
+                ?? (comparison is null ? source.Call("OrderBy", key) : source.Call("OrderBy", key, comparison));
             if (isImmutable)
                 return ordered.Call("To" + method.ContainingType.Name).WithTriviaFrom(old);
             return SyntaxFactory.AssignmentExpression(
@@ -64,7 +66,7 @@ public sealed class StableSortFix() : SinkFix(RuleIds.UnstableSort)
             "Sort with 'OrderBy', which is stable",
             "Scuttlegen.SortStably",
             FixKind.NeedsChoice,
-            [by == SortedBy.Comparison ? edit.With(linq).With(comparers) : edit.With(linq)]);
+            [by == SortedBy.Comparison && sortKey is null ? edit.With(linq).With(comparers) : edit.With(linq)]);
     }
 
     private static bool SortsOwnLocal(

@@ -128,7 +128,7 @@ internal sealed class AliasReader(CopyScope scope)
         var type = Sharing.TypeOf(variable);
         if (Sharing.IsScalar(type))
             return;
-        var isAlias = home is not null && (type.IsReferenceType || CollectionCalls.IsImmutable(type));
+        var isAlias = home is not null && (type.IsReferenceType || KnownCollections.IsImmutable(type));
         scope.Aliases = scope.Aliases.With(variable, isAlias ? new Origin(home, []) : Origin.Unknown(variable));
         if (home is { MayBeMissing: true } && scope.IsNewName(home.Key!))
             scope.Searches[variable] = home;

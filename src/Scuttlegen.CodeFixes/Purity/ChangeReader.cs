@@ -30,7 +30,7 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
 
     private bool Assign(IOperation target, AssignmentExpressionSyntax assignment)
     {
-        if (SlotOf(target) is not { } place)
+        if (SlotOf(Attempted(target)) is not { } place)
             return false;
         var right = (ExpressionSyntax)scope.Rewrite(assignment.Right);
         var sign = assignment.OperatorToken.Text.TrimEnd('=');
@@ -44,21 +44,23 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
 
     private bool AssignAll(ITupleOperation targets)
     {
-        var places = targets.Elements.Select(SlotOf).OfType<Place>().ToList();
+        var places = targets.Elements.Select(Attempted).Select(SlotOf).OfType<Place>().ToList();
         if (places.Count == 0)
             return false;
         scope.Require(IsStatement && places.Count == targets.Elements.Length);
         var members = places.Select(static place => place.Member?.Name).OfType<string>();
         scope.Require(!places.Exists(place => members.Any((place.Parent!.Text + place.Key).Contains)));
-        var values = scope.Declare(node, "values", scope.TextOf(((AssignmentExpressionSyntax)node).Right));
+        var names = places.Select((place, index) => scope.NewName(node, $"new{place.Member?.Name ?? $"Item{index + 1}"}", $"{index}"))
+            .ToList();
+        scope.Emit($"var ({string.Join(", ", names)}) = {scope.TextOf(((AssignmentExpressionSyntax)node).Right)};");
         for (var index = 0; index < places.Count; index++)
-            Apply(Set(places[index], $"{values}.Item{index + 1}"));
+            Apply(Set(places[index], names[index]));
         return true;
     }
 
     private bool Step(IIncrementOrDecrementOperation step)
     {
-        if (SlotOf(step.Target) is not { } place)
+        if (SlotOf(Attempted(step.Target)) is not { } place)
             return false;
         var value = Narrow(place, $"{place.Text} {(step.Kind == OperationKind.Increment ? '+' : '-')} 1");
         Result(place, step.IsPostfix ? place.Text : value);
@@ -78,6 +80,9 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
             scope.Emit($"{scope.TextOf(arguments[1].Expression)} = {place.Text}.GetValueOrDefault({texts[0]})!;");
             texts.RemoveAt(1);
         }
+
+        if (name == "Add" && CollectionCalls.ShapeOf(place.Type) == CollectionShape.Map)
+            new DuplicateKeys(scope, call).Refuse(place, texts[0]);
 
         var counterpart = CollectionCalls.CounterpartOf(name, string.Join(", ", texts)) ?? $"Except({place.Text}.Where({texts[0]}))";
         if (name == "Remove" && IndexOf(arguments[0].Expression, place) is { } index)
@@ -140,8 +145,8 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
             return false;
         if (CrdtTypes.IsMutation(result))
             return true;
-        var isImmutable = CollectionCalls.IsImmutable(type) || Sharing.IsScalar(type) || CrdtTypes.IsInLibrary(type);
-        return (isImmutable || CrdtTypes.IsExtension(call.TargetMethod))
+        var isImmutable = KnownCollections.IsImmutable(type) || Sharing.IsScalar(type) || CrdtTypes.IsInLibrary(type);
+        return (isImmutable || CrdtCalls.IsExtension(call.TargetMethod))
             && Sharing.Same(type, result)
             && call.Arguments.All(static argument => argument.Parameter?.RefKind is not (RefKind.Out or RefKind.Ref));
     }
@@ -280,6 +285,10 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
 
     private bool MayBeState(ITypeSymbol? type) => scope.Plan.IsState(type)
         || (type is INamedTypeSymbol or IArrayTypeSymbol && CollectionTypes.ArgumentsOf(type).Any(MayBeState));
+
+    // The compiler wraps a target that cannot be assigned.
+    private static IOperation Attempted(IOperation target) =>
+        target is IInvalidOperation && target.ChildOperations.ToList() is [var only] ? only : target;
 
     /// <summary>The assigned member or element, if it belongs to a state.</summary>
     private Place? SlotOf(IOperation target) => target switch

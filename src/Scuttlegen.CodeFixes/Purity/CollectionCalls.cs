@@ -4,40 +4,13 @@ using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.CodeFixes;
 
-internal enum CollectionShape
-{
-    None,
-    List,
-    Map,
-    Set,
-    Queue,
-    Stack,
-}
-
 /// <summary>The methods that change .NET's collections, and the calls that make a changed copy instead.</summary>
 internal static class CollectionCalls
 {
-    public static CollectionShape ShapeOf(ITypeSymbol? type)
-    {
-        if (type is IArrayTypeSymbol { Rank: 1 })
-            return CollectionShape.List;
-        if (!IsImmutable(type) && !MutableTypes.IsIn(type?.ContainingNamespace, "Generic", "Collections"))
-            return CollectionShape.None;
-        return type!.Name switch
-        {
-            "List" or "IList" or "IReadOnlyList" or "ImmutableList" or "IImmutableList" or "ImmutableArray" => CollectionShape.List,
-            "Dictionary" or "SortedDictionary" or "ImmutableDictionary" or "ImmutableSortedDictionary" => CollectionShape.Map,
-            "HashSet" or "SortedSet" or "ImmutableHashSet" or "ImmutableSortedSet" => CollectionShape.Set,
-            "Queue" => CollectionShape.Queue,
-            "Stack" => CollectionShape.Stack,
-            _ => CollectionShape.None,
-        };
-    }
+    public static CollectionShape ShapeOf(ITypeSymbol? type) =>
+        type is IArrayTypeSymbol { Rank: 1 } ? CollectionShape.List : KnownCollections.Of(type)?.Shape ?? CollectionShape.None;
 
     public static bool HasKeys(ITypeSymbol type) => ShapeOf(type) is CollectionShape.Map or CollectionShape.Set;
-
-    public static bool IsImmutable(ITypeSymbol? type) =>
-        type is { ContainingType: null } && MutableTypes.IsIn(type.ContainingNamespace, "Immutable", "Collections");
 
     /// <summary>The immutable collection's call for a method that changes a mutable one; null for other methods.</summary>
     public static string? CounterpartOf(string method, string arguments) => method switch
@@ -57,21 +30,21 @@ internal static class CollectionCalls
     /// <summary>A changed copy of the same type. <see cref="FilledCopy"/> shortens it when the member becomes immutable.</summary>
     public static string Copy(Place collection, string call, string comparer)
     {
-        if (IsImmutable(collection.Type))
-            return $"{collection.Text}.{call}";
+        if (KnownCollections.IsImmutable(collection.Type))
+            return $"{collection.Operand}.{call}";
 
         // The hash order of strings differs in every process.
         var hasTextKeys = CollectionTypes.ArgumentsOf(collection.Type) is [{ SpecialType: SpecialType.System_String }, ..];
         var change = $"(StringComparer.{comparer}).{call}" + (comparer == KeyComparer.Ordinal ? "" : $", StringComparer.{comparer}");
         return ShapeOf(collection.Type) switch
         {
-            CollectionShape.Map when hasTextKeys => $"new({collection.Text}.ToImmutableSortedDictionary{change})",
-            CollectionShape.Set when hasTextKeys => $"new({collection.Text}.ToImmutableSortedSet{change})",
-            CollectionShape.Map => $"new({collection.Text}.ToImmutableDictionary().{call})",
-            CollectionShape.Set => $"new({collection.Text}.ToImmutableHashSet().{call})",
-            CollectionShape.Queue => $"new({collection.Text}.ToImmutableList().{call})",
-            CollectionShape.Stack => $"new({collection.Text}.ToImmutableList().{call}.Reverse())",
-            _ => $"[.. {collection.Text}.ToImmutableList().{call}]",
+            CollectionShape.Map when hasTextKeys => $"new({collection.Operand}.ToImmutableSortedDictionary{change})",
+            CollectionShape.Set when hasTextKeys => $"new({collection.Operand}.ToImmutableSortedSet{change})",
+            CollectionShape.Map => $"new({collection.Operand}.ToImmutableDictionary().{call})",
+            CollectionShape.Set => $"new({collection.Operand}.ToImmutableHashSet().{call})",
+            CollectionShape.Queue => $"new({collection.Operand}.ToImmutableList().{call})",
+            CollectionShape.Stack => $"new({collection.Operand}.ToImmutableList().{call}.Reverse())",
+            _ => $"[.. {collection.Operand}.ToImmutableList().{call}]",
         };
     }
 

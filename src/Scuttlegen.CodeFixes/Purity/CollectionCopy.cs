@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -9,9 +10,12 @@ internal sealed class CollectionCopy(CopyScope scope, ExpressionSyntax node, Pla
     private readonly string? _comparer =
         scope.Plan.ComparerOf(collection.Parent is null ? scope.Aliases[collection.Variable].Home ?? collection : collection);
 
-    public string WithElement(string key, string value)
+    public string WithElement(Place element, string value)
     {
+        var key = element.Key!;
         var inPlace = $"[{key}] = {value}";
+        if (IsUpdate(element, value))
+            return After(UpdateOf(element, value), inPlace);
         if (_comparer is null or KeyComparer.Ordinal)
             return After($"SetItem({key}, {value})", inPlace);
 
@@ -32,6 +36,24 @@ internal sealed class CollectionCopy(CopyScope scope, ExpressionSyntax node, Pla
             return ChangeClone($"new {type}({collection.Text}, {collection.Text}.Comparer)", inPlace);
         scope.Require(CollectionCalls.ShapeOf(collection.Type) != CollectionShape.None || IsAlwaysList());
         return CollectionCalls.Copy(collection, call, _comparer);
+    }
+
+    // Both forms throw if the element is missing, but not the same exception.
+    private bool IsUpdate(Place element, string value) => scope.CanUseUpdates
+        && _comparer is not null
+        && collection.Type is not IArrayTypeSymbol { Rank: > 1 }
+        && value.StartsWith($"{element.Text} with ", StringComparison.Ordinal)
+        && !TryBlocks.Surround(node);
+
+    private string UpdateOf(Place element, string value)
+    {
+        var wish = element.Type.Name is { Length: > 0 } type ? type : "item";
+        var name = scope.NewName(scope.Declaration, wish, "element " + element.Path);
+        var change = $"{name} => {Regex.Replace(value, $@"(?<![\w.]){Regex.Escape(element.Text)}", name)}";
+        scope.HasInlineSearch = true;
+        if (element.Match is var (predicate, lines) && lines == scope.Lines.Count)
+            return $"UpdateExisting({predicate}, {change})";
+        return $"{(CollectionCalls.HasKeys(collection.Type) ? "UpdateExisting" : "UpdateAt")}({element.Key}, {change})";
     }
 
     // An ICollection could also hold a set, which ignores duplicates.

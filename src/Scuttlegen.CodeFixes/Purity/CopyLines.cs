@@ -6,12 +6,22 @@ using Microsoft.CodeAnalysis.Formatting;
 namespace Scuttlegen.CodeFixes;
 
 /// <summary>Lays out new statements, and joins those that a person would write as one.</summary>
-internal sealed class CopyLines(SyntaxTrivia newLine)
+internal sealed class CopyLines(SyntaxTrivia newLine, Searches? searches = null)
 {
     private static readonly SyntaxAnnotation IsNew = new();
 
-    /// <summary>Whether statements stay apart. Inside <c>try</c>, a change must be stored before the next one can throw.</summary>
+    /// <summary>Whether each change is stored at once: inside <c>try</c>, and beside <see cref="DeferredReads"/>.</summary>
     public bool KeepsApart { get; set; }
+
+    /// <summary>The assignment to a variable that a new statement is; <see langword="null"/> for all other statements.</summary>
+    public static AssignmentExpressionSyntax? AssignmentOf(StatementSyntax statement) =>
+        statement.HasAnnotation(IsNew)
+        && statement is ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax { Left: IdentifierNameSyntax } assignment }
+            ? assignment
+            : null;
+
+    public static bool IsComment(SyntaxTrivia trivia) =>
+        trivia.Kind() is SyntaxKind.SingleLineCommentTrivia or SyntaxKind.MultiLineCommentTrivia;
 
     public StatementSyntax Parse(string line, SyntaxNode beside)
     {
@@ -74,11 +84,7 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
         var all = statements.ToList();
         if (KeepsApart)
             return [.. all];
-        for (var index = all.Count - 3; index >= 0; index--)
-        {
-            if (index + 2 < all.Count && IsWrittenAgain(all, index))
-                all.RemoveAt(index);
-        }
+        RepeatedWrites.RemoveFrom(all);
 
         var joined = new List<StatementSyntax>();
         foreach (var statement in all)
@@ -89,22 +95,8 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
                 joined.Add(statement);
         }
 
+        searches?.Join(joined);
         return [.. joined];
-    }
-
-    // Several changes of one alias need only the last write-back.
-    private static bool IsWrittenAgain(List<StatementSyntax> all, int index)
-    {
-        if (AssignmentOf(all[index]) is not { } first || all[index].DescendantTrivia().Any(IsComment))
-            return false;
-        var alias = AssignmentOf(all[index + 1])?.Left.ToString();
-        var calls = first.DescendantNodes().OfType<InvocationExpressionSyntax>().Select(static call => Casing.NameOf(call)?.ToString());
-        var onlySets = calls.All(static name => name == "SetItem" || CollectionCalls.IsConversion(name));
-        if (!onlySets || !first.ToString().Contains($", {alias})"))
-            return false;
-        var next = all.Skip(index + 1)
-            .FirstOrDefault(line => AssignmentOf(line)?.Left.ToString() != alias || UsesOf(first.Left, line).Any());
-        return next?.ToString() == all[index].ToString();
     }
 
     private static StatementSyntax? Join(StatementSyntax first, StatementSyntax second)
@@ -114,28 +106,10 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
         var variable = earlier.Left.ToString();
         if (second is ReturnStatementSyntax { Expression: { } returned } exit && returned.ToString() == variable)
             return exit.WithExpression(earlier.Right);
-        if (earlier.Right is not WithExpressionSyntax copy || AssignmentOf(second) is not { Right: WithExpressionSyntax next } later)
+        if (AssignmentOf(second) is not { } later || later.Left.ToString() != variable)
             return null;
-        if (later.Left.ToString() != variable || next.Initializer.Expressions is not [AssignmentExpressionSyntax entry])
-            return null;
-
-        // Any other member could be computed from what the first statement sets.
-        var readsOthers = UsesOf(earlier.Left, entry).Any(use => use.Parent!.ToString() != $"{variable}.{entry.Left}");
-        if (readsOthers || Sharing.MembersSetBy(copy).Contains(entry.Left.ToString()))
-            return null;
-        var both = $"{copy.Expression} with {{ {copy.Initializer.Expressions}, {entry} }}";
-        return second.ReplaceNode(next, SyntaxFactory.ParseExpression(both));
+        return JoinedCopies.Of(earlier, later) is { } both ? second.ReplaceNode(later.Right, both) : null;
     }
-
-    private static IEnumerable<SyntaxNode> UsesOf(ExpressionSyntax variable, SyntaxNode code) =>
-        code.DescendantNodes().OfType<IdentifierNameSyntax>()
-            .Where(name => name.Identifier.ValueText == variable.GetFirstToken().ValueText);
-
-    private static AssignmentExpressionSyntax? AssignmentOf(StatementSyntax statement) =>
-        statement.HasAnnotation(IsNew)
-        && statement is ExpressionStatementSyntax { Expression: AssignmentExpressionSyntax { Left: IdentifierNameSyntax } assignment }
-            ? assignment
-            : null;
 
     private IEnumerable<SyntaxTrivia> CommentsOf(StatementSyntax first, StatementSyntax second) => first.GetLeadingTrivia().Concat(
         first.GetTrailingTrivia().Concat(second.GetLeadingTrivia()).Where(IsComment)
@@ -147,7 +121,4 @@ internal sealed class CopyLines(SyntaxTrivia newLine)
     private static bool EndsLine(SyntaxToken token) => token.TrailingTrivia.Any(IsLineEnd);
 
     private static bool IsLineEnd(SyntaxTrivia trivia) => trivia.IsKind(SyntaxKind.EndOfLineTrivia);
-
-    private static bool IsComment(SyntaxTrivia trivia) =>
-        trivia.Kind() is SyntaxKind.SingleLineCommentTrivia or SyntaxKind.MultiLineCommentTrivia;
 }

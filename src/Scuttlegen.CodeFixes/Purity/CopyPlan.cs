@@ -44,6 +44,12 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
     private IEnumerable<INamedTypeSymbol> Classes =>
         Members.Select(static member => member.ContainingType).Where(static type => type is { IsRecord: false, IsValueType: false });
 
+    /// <summary>Whether the project has the runtime's <c>Update</c> methods. It may have only the analyzers.</summary>
+    public bool HasUpdates => compilation.GetTypeByMetadataName("Scuttlegen.Extensions.ImmutableExtensions") is not null;
+
+    /// <summary>A type that could not be copied, because the state may hold one of its objects twice.</summary>
+    public ISymbol? HeldTwice => _heldTwice.FirstOrDefault(static known => known.Value).Key;
+
     public SemanticModel ModelOf(SyntaxTree tree) => Bodies.For(compilation).ModelOf(tree);
 
     public bool IsState(ITypeSymbol? type) => StateTypes.For(compilation).Contains(type);
@@ -63,7 +69,7 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
 
     private bool MayHaveComparer(ITypeSymbol type)
     {
-        if (CollectionCalls.IsImmutable(type) || !CollectionCalls.HasKeys(type))
+        if (KnownCollections.IsImmutable(type) || !CollectionCalls.HasKeys(type))
             return false;
         return Cached(_comparers, type, () => References.FilesWith(compilation, cancellation, "Comparer").Any(model =>
             model.SyntaxTree.GetRoot(cancellation).DescendantNodes().OfType<ArgumentListSyntax>()
@@ -97,8 +103,10 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
             return null;
         var model = ModelOf(declaration.SyntaxTree);
         copy = new MethodCopy(new CopyScope(declaration, model, this));
-        var found = model.GetDiagnostics(declaration.Span, cancellation);
-        copy.Scope.Require(!found.Any(static one => one.DefaultSeverity == DiagnosticSeverity.Error));
+        var errors = model.GetDiagnostics(declaration.Span, cancellation)
+            .RemoveAll(static one => one.DefaultSeverity != DiagnosticSeverity.Error);
+        copy.Scope.Require(errors.All(ReadOnlyAssignments.IsError));
+        copy.Scope.Require(errors.IsEmpty || ReadOnlyAssignments.IsRunByReducer(method, compilation, cancellation));
         if (copy.Scope.IsRefused)
             return copy;
 

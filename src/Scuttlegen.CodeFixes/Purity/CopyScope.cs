@@ -25,8 +25,13 @@ internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, Semanti
 
     public IMethodSymbol Method { get; } = original?.Method ?? model.GetDeclaredSymbol(declaration, plan.Cancellation)!;
 
-    public bool IsReducer =>
-        Method.GetAttributes().Any(static data => data.AttributeClass?.Name is "ReducerAttribute" or "ReducerMethodAttribute");
+    public bool IsReducer => IsMarkedAsReducer(Method);
+
+    /// <summary>Whether new code may call <c>Update</c>. Its lambda cannot use a <c>ref</c> variable, which helpers may get.</summary>
+    public bool CanUseUpdates => plan.HasUpdates
+        && (IsReducer || Method.ReturnsVoid)
+        && (Method.IsStatic || Method.ContainingType.IsReferenceType)
+        && Method.Parameters.All(static parameter => parameter.RefKind == RefKind.None);
 
     public Aliases Aliases { get; set; } = Aliases.None;
 
@@ -79,11 +84,14 @@ internal sealed class CopyScope(BaseMethodDeclarationSyntax declaration, Semanti
 
     public Place This => new(Method, ChangedInput is IMethodSymbol ? NewName(declaration, "next") : "this", Method.ContainingType);
 
+    public static bool IsMarkedAsReducer(ISymbol method) =>
+        method.GetAttributes().Any(static data => data.AttributeClass?.Name is Attributes.Reducer or "ReducerMethodAttribute");
+
     public static string NameOf(ISymbol symbol) => IsKeyword(symbol.Name) ? "@" + symbol.Name : symbol.Name;
 
     public void Require(bool condition) => IsRefused |= !condition;
 
-    public ISymbol? SymbolOf(SyntaxNode node) => ModelOf(node).GetSymbolInfo(node, plan.Cancellation).Symbol;
+    public ISymbol? SymbolOf(SyntaxNode node) => References.SymbolOf(node, ModelOf(node), plan.Cancellation);
 
     public ITypeSymbol? TypeOf(SyntaxNode node) => ModelOf(node).GetTypeInfo(node, plan.Cancellation).Type;
 

@@ -29,7 +29,7 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
         if (!IsPair(Variable))
             yield return $"var {CopyScope.NameOf(Variable)} = {Home.Text};";
         if (Filter is not null)
-            yield return $"if (!({Filter})) continue;";
+            yield return $"if ({Negated(Filter)}) continue;";
     }
 
     /// <summary>Whether this is the variable of <c>foreach (var pair in map)</c>. Its home is the place of <c>pair.Value</c>.</summary>
@@ -101,7 +101,7 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
             return null;
         if (CollectionCalls.ShapeOf(collection.Type) != (map is null ? CollectionShape.List : CollectionShape.Map))
             return null;
-        var home = collection.At(scope.NewName(elements, variable.Name + (map is null ? "Index" : "Key")));
+        var home = collection.At(scope.NewName(elements, variable.Name + (map is null ? "Index" : "Key"), "loop"));
         var holdsElement = IsPair(variable) || Sharing.Same(home.Type, Sharing.TypeOf(variable));
         if (!home.Type.IsReferenceType || !holdsElement)
             return null;
@@ -177,4 +177,12 @@ internal sealed record ElementLoop(ISymbol Variable, Place Home, string? Filter)
         uses.ForEach(use => scope.Replacements.Remove(use));
         return text;
     }
+
+    private static string Negated(string condition) => Microsoft.CodeAnalysis.CSharp.SyntaxFactory.ParseExpression(condition) switch
+    {
+        PrefixUnaryExpressionSyntax { OperatorToken.Text: "!" } not => not.Operand.ToString(),
+        BinaryExpressionSyntax { OperatorToken.Text: "==" } equal => $"{equal.Left} != {equal.Right}",
+        BinaryExpressionSyntax { OperatorToken.Text: "!=" } unequal => $"{unequal.Left} == {unequal.Right}",
+        var other => $"!{other.Operand()}",
+    };
 }

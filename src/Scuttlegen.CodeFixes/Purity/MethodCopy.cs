@@ -43,7 +43,7 @@ internal sealed class MethodCopy(CopyScope scope)
         scope.Require(scope.Method is { MethodKind: MethodKind.Ordinary, IsVirtual: false, IsOverride: false, IsAsync: false });
         scope.Require(scope.ChangedInput is IParameterSymbol { RefKind: RefKind.None } or IMethodSymbol);
         scope.Require(Sharing.TypeOf(scope.ChangedInput).IsReferenceType);
-        scope.Require(!ContextRoute.GetsContext(scope.Method) && !Marks.Has(scope.Method, "VerifierAttribute"));
+        scope.Require(!ContextRoute.GetsContext(scope.Method) && !Attributes.Has(scope.Method, Attributes.Verifier));
     }
 
     /// <summary>
@@ -73,9 +73,11 @@ internal sealed class MethodCopy(CopyScope scope)
         var model = scope.Original.Model;
         if (scope.UsedNames.Any(CollectionCalls.IsConversion))
             edit = edit.With(CollectionTypes.ReferenceTo("ImmutableList", position, model));
-        if (scope.UsedNames.Overlaps(["ToList", "ToArray", "Where", "FirstOrDefault"]))
+        if (scope.UsedNames.Overlaps(["ToList", "ToArray", "Where", "FirstOrDefault", "ElementAtOrDefault"]))
             edit = edit.With(TypeReference.At(position, "System.Linq", nameof(Enumerable), model));
-        if (scope.UsedNames.Contains(nameof(StringComparer)))
+        if (scope.CanUseUpdates && scope.UsedNames.Overlaps(["Update", "UpdateAt", "UpdateExisting"]))
+            edit = edit.With(TypeReference.At(position, "Scuttlegen.Extensions", "ImmutableExtensions", model));
+        if (scope.UsedNames.Overlaps([nameof(StringComparer), nameof(ArgumentException)]))
             edit = edit.With(TypeReference.StringComparer(position, model));
         return edit;
     }
@@ -110,7 +112,9 @@ internal sealed class MethodCopy(CopyScope scope)
     }
 
     private BaseMethodDeclarationSyntax WithBody(BaseMethodDeclarationSyntax method) =>
-        _body is null ? method : method.WithExpressionBody(null).WithSemicolonToken(default).WithBody(_body);
+        _body is null
+            ? method
+            : method.WithExpressionBody(null).WithSemicolonToken(default).WithBody(LongLines.WrapIn(_body, scope.Original.Declaration));
 
     private BaseMethodDeclarationSyntax WithSignature(BaseMethodDeclarationSyntax declaration)
     {

@@ -22,6 +22,15 @@ internal sealed record Place(ISymbol Variable, string Text, ITypeSymbol Type)
     /// <summary>Whether the key comes from a search of a dictionary's values. It means nothing if the search fails.</summary>
     public bool IsFoundByValue { get; init; }
 
+    /// <summary>If the element is the first that matches: the predicate, and the number of new lines when it was evaluated.</summary>
+    public (string Predicate, int Lines)? Match { get; init; }
+
+    /// <summary>Whether the code says with <c>!</c> that the value is not null.</summary>
+    public bool IsForgiven { get; init; }
+
+    /// <summary>The text for the first use of the value in a statement.</summary>
+    public string Operand => IsForgiven ? Text + "!" : Text;
+
     /// <summary>The steps from the variable, without keys: <c>Players/[]/Hand/</c>.</summary>
     public string Path => Parent is null ? "" : $"{Parent.Path}{Member?.Name ?? AnyElement}/";
 

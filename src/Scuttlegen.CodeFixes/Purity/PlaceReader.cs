@@ -14,7 +14,14 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
 {
     private int _keys;
 
-    public Place? Read(IOperation? value, Inlining? inlining = null) => value switch
+    public Place? Read(IOperation? value, Inlining? inlining = null) => Find(value, inlining) switch
+    {
+        { Key: null } place when value!.Syntax.Parent is PostfixUnaryExpressionSyntax { OperatorToken.Text: "!" } =>
+            place with { IsForgiven = true },
+        var place => place,
+    };
+
+    private Place? Find(IOperation? value, Inlining? inlining) => value switch
     {
         IConversionOperation { IsImplicit: true, OperatorMethod: null } conversion => Read(conversion.Operand, inlining),
         ICoalesceOperation { WhenNull.Syntax: ThrowExpressionSyntax } found => Read(found.Value, inlining),
@@ -95,7 +102,7 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
     public Place Keep(Place collection, string index, string noun = "Index")
     {
         _keys++;
-        var name = scope.NewName(site, alias?.Name + noun + (_keys > 1 ? $"{_keys}" : ""));
+        var name = scope.NewName(site, ElementName(collection) + noun, $"key {_keys}");
         if (scope.UsedNames.Contains(name))
         {
             scope.Require(RunsOnce(site));
@@ -121,6 +128,15 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
             && IsConstant(member.Instance, inlining),
         _ => false,
     };
+
+    // In `var card = state.Columns[i].Cards[j]`, the first index is not the card's.
+    private string ElementName(Place collection)
+    {
+        if (alias is null)
+            return "";
+        var element = collection.At("0").Type;
+        return element.DeclaringSyntaxReferences.IsEmpty || Sharing.Same(element, Sharing.TypeOf(alias)) ? alias.Name : element.Name;
+    }
 
     // A loop's counter does not change while a local of the loop's body exists.
     private bool KeepsValue(ISymbol variable) => scope.UsesOf(variable)
@@ -221,11 +237,15 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
         // The declaration of an alias stays, so Single still throws if there are two matches.
         var isOnlyMatch = alias is not null && call.TargetMethod.Name is "Single" or "SingleOrDefault";
         var isFirstMatch = source == ReceiverOf(call) && (isOnlyMatch || call.TargetMethod.Name is "First" or "FirstOrDefault" or "Find");
-        var index = isFirstMatch && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [var test] }
-            ? $"{searched}.FindIndex({scope.TextOf(test, inlining)})"
-            : $"{searched}.{indexOf}({scope.TextOf(call.Syntax, inlining)}!)";
+        var test = isFirstMatch && call.Syntax is InvocationExpressionSyntax { ArgumentList.Arguments: [var only] }
+            ? scope.TextOf(only, inlining)
+            : null;
+        var index = test is null ? $"{searched}.{indexOf}({scope.TextOf(call.Syntax, inlining)}!)" : $"{searched}.FindIndex({test})";
         if (map is null)
-            return Keep(list, index);
+        {
+            var element = Keep(list, index);
+            return test is null || alias is not null || !RunsOnce(site) ? element : element with { Match = (test, scope.Lines.Count) };
+        }
 
         // If the search finds nothing, the change must throw. An alias is null then, and otherwise ElementAt throws.
         var key = alias is null ? $"ElementAt({index})" : $"ElementAtOrDefault({index})!";

@@ -7,7 +7,11 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Rewrites the statements of a method in the order in which they run, and joins the aliases of branches and loops.</summary>
 internal sealed class StatementWalk(CopyScope scope)
 {
-    private readonly CopyLines _lines = new(Layout.NewLineOf(scope.Declaration.SyntaxTree.GetRoot()));
+    private readonly CopyLines _lines = new(Layout.NewLineOf(scope.Declaration.SyntaxTree.GetRoot()), new Searches(scope))
+    {
+        KeepsApart = DeferredReads.AreIn(scope),
+    };
+
     private Aliases _jumps = Aliases.None;
 
     // The facts that hold wherever the current try block may throw.
@@ -211,7 +215,7 @@ internal sealed class StatementWalk(CopyScope scope)
 
     private StatementSyntax RewriteTry(TryStatementSyntax attempt)
     {
-        var outer = _throws;
+        var (outer, keptApart) = (_throws, _lines.KeepsApart);
         _throws = scope.Aliases;
         _lines.KeepsApart = true;
         WalkEmbedded(attempt.Block);
@@ -229,7 +233,7 @@ internal sealed class StatementWalk(CopyScope scope)
         scope.Aliases = attempt.Finally is null ? after : after.Or(_throws);
         scope.Require(attempt.Finally is null || LinesOf(attempt.Finally).Count == 0);
         _throws = outer?.Or(_throws);
-        _lines.KeepsApart = outer is not null;
+        _lines.KeepsApart = keptApart;
         return (StatementSyntax)scope.Rewrite(attempt);
     }
 

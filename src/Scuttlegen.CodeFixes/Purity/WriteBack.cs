@@ -48,9 +48,9 @@ internal sealed class WriteBack(CopyScope scope, ExpressionSyntax node)
         scope.Require(!scope.Plan.IsHeldTwice(owner.Type));
 
         // `from with` would begin a query.
-        var original = owner.Text == "from" ? "@from" : owner.Text;
+        var original = owner.Text == "from" ? "@from" : owner.Operand;
         return Assignment(owner, place.Member is null
-            ? new CollectionCopy(scope, node, owner).WithElement(place.Key!, value)
+            ? new CollectionCopy(scope, node, owner).WithElement(place, value)
             : $"{original} with {{ {CopyScope.NameOf(place.Member)} = {value} }}");
     }
 

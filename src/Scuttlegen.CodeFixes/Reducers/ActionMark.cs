@@ -23,7 +23,7 @@ internal static class ActionMark
         }
 
         var there = model.Compilation.GetSemanticModel(declaration.SyntaxTree);
-        var attribute = TypeReference.At(declaration.SpanStart, "Scuttlegen", "GossipActionAttribute", there);
+        var attribute = TypeReference.At(declaration.SpanStart, "Scuttlegen", Attributes.Action, there);
         var isSealable = action is { TypeKind: TypeKind.Class, IsSealed: false }
             && !BaseNames.GetValue(model.Compilation, ReadBaseNames).Contains(action.Name);
         var kind = DistinctKindOf(action, model.Compilation, cancellation);
@@ -59,8 +59,7 @@ internal static class ActionMark
 
     public static bool IsAction(ITypeSymbol type) => type.GetAttributes().Any(IsActionAttribute);
 
-    private static bool IsActionAttribute(AttributeData data) =>
-        data.AttributeClass is { Name: "GossipActionAttribute" or "LocalActionAttribute", ContainingNamespace.Name: "Scuttlegen" };
+    private static bool IsActionAttribute(AttributeData data) => data.Is(Attributes.Action) || data.Is(Attributes.LocalAction);
 
     /// <summary>The simple names of all types that others derive from.</summary>
     private static HashSet<string> ReadBaseNames(Compilation compilation)

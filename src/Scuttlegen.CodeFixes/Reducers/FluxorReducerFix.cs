@@ -62,7 +62,7 @@ public sealed class FluxorReducerFix() : SinkFix(FluxorReducer)
             return null;
 
         var edits = new List<NodeEdit>();
-        var reducer = TypeReference.At(method.SpanStart, "Scuttlegen", "ReducerAttribute", model);
+        var reducer = TypeReference.At(method.SpanStart, "Scuttlegen", Attributes.Reducer, model);
         var action = symbol.Parameters.ElementAtOrDefault(1)?.Type;
         if (FluxorAttributeOf(method, model, cancellation) is { } attribute)
         {

@@ -18,7 +18,7 @@ public sealed class LambdaReducerFix() : SinkFix(AttributeNotValidHere)
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
         if (sink.FirstAncestorOrSelf<AttributeSyntax>() is not { } attribute
-            || model.GetTypeInfo(attribute, cancellation).Type is not { Name: "ReducerAttribute", ContainingNamespace.Name: "Scuttlegen" }
+            || model.GetTypeInfo(attribute, cancellation).Type is not { Name: Attributes.Reducer, ContainingNamespace.Name: "Scuttlegen" }
             || attribute.FirstAncestorOrSelf<MemberDeclarationSyntax>() is not { } member
             || ValueOf(member) is not var (name, type, lambda)
             || type is not GenericNameSyntax { TypeArgumentList.Arguments: [var state, var action, var result] }

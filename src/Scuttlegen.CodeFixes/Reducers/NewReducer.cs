@@ -19,7 +19,7 @@ internal static class NewReducer
             return [];
 
         // The toolkit's actions, such as the edits of a table, get their reducers from the state.
-        if (model.GetTypeInfo(value, cancellation).Type is not INamedTypeSymbol { Arity: 0 } action || Marks.IsOfToolkit(action))
+        if (model.GetTypeInfo(value, cancellation).Type is not INamedTypeSymbol { Arity: 0 } action || Namespaces.IsOfToolkit(action))
             return [];
         return StoreSymbols.ReceiverOf(call, model, cancellation) is { } store ? OffersFor(action, store, model, cancellation) : [];
     }
@@ -32,7 +32,7 @@ internal static class NewReducer
         var marks = ActionMark.EditsFor(action, model, cancellation).ToList();
         foreach (var state in StatesFor(action, root))
         {
-            var sibling = Marks.ReducersIn(model.Compilation)
+            var sibling = Reducers.In(model.Compilation)
                 .Where(reducer => SymbolEqualityComparer.Default.Equals(reducer.ContainingAssembly, store.ContainingAssembly))
                 .FirstOrDefault(reducer => SymbolEqualityComparer.Default.Equals(reducer.Parameters[0].Type, state));
             var home = Declarations.Of((ISymbol?)sibling ?? store, cancellation).FirstOrDefault()?
@@ -53,28 +53,22 @@ internal static class NewReducer
     /// <summary>The root state, and each slice that has a type of its own. Local actions change only local slices.</summary>
     private static IEnumerable<ITypeSymbol> StatesFor(ITypeSymbol action, ITypeSymbol root)
     {
-        var isLocal = Marks.Has(action, "LocalActionAttribute");
-        var slices = StoreSymbols.SlicesOf(root)
+        var isLocal = Attributes.Has(action, Attributes.LocalAction);
+        var slices = StoreSymbols.OwnSlicesOf(root)
             .GroupBy(static slice => slice.Type, SymbolEqualityComparer.Default)
             .Where(static ofType => ofType.Count() == 1)
             .Select(static ofType => ofType.First())
-            .Where(slice => IsLocal(slice) == isLocal)
+            .Where(slice => Attributes.IsLocalSlice(slice) == isLocal)
             .Select(static slice => slice.Type);
         return isLocal
             ? slices
             : slices.Where(static type => type is { IsRecord: true, DeclaringSyntaxReferences.IsEmpty: false }).Prepend(root);
     }
 
-    private static bool IsLocal(IPropertySymbol slice) => slice.ContainingType.InstanceConstructors
-        .SelectMany(static constructor => constructor.Parameters)
-        .Where(parameter => parameter.Name == slice.Name)
-        .Append<ISymbol>(slice)
-        .Any(static symbol => Marks.Has(symbol, "LocalSliceAttribute"));
-
     private static NodeEdit AddTo(TypeDeclarationSyntax home, ITypeSymbol state, ITypeSymbol action, SemanticModel model)
     {
         var position = home.Members.LastOrDefault()?.SpanStart ?? home.SpanStart;
-        var attribute = TypeReference.At(position, "Scuttlegen", "ReducerAttribute", model);
+        var attribute = TypeReference.At(position, "Scuttlegen", Attributes.Reducer, model);
         var exception = TypeReference.At(position, "System", nameof(NotImplementedException), model);
         var stateName = state.ToMinimalDisplayString(model, position);
         var actionName = action.ToMinimalDisplayString(model, NullableFlowState.NotNull, position);

@@ -56,7 +56,7 @@ internal static class NewStore
         }
 
         var model = compilation.GetSemanticModel(declaration.SyntaxTree);
-        var attribute = TypeReference.At(declaration.SpanStart, "Scuttlegen", "GossipStoreAttribute", model);
+        var attribute = TypeReference.At(declaration.SpanStart, "Scuttlegen", Attributes.Store, model);
         var arguments = $"(typeof({state.ToMinimalDisplayString(model, declaration.SpanStart)}))";
         return NodeEdit.Of(declaration, old => AttributeMark.AddWithArguments(TypeForm.SealedPartial(old), attribute.Name, arguments))
             .With(attribute);
@@ -65,7 +65,7 @@ internal static class NewStore
     private static NodeEdit AddAfter(TypeDeclarationSyntax neighbour, ITypeSymbol state, SemanticModel model)
     {
         var parent = neighbour.Parent!;
-        var attribute = TypeReference.At(neighbour.SpanStart, "Scuttlegen", "GossipStoreAttribute", model);
+        var attribute = TypeReference.At(neighbour.SpanStart, "Scuttlegen", Attributes.Store, model);
         var stateName = state.ToMinimalDisplayString(model, neighbour.SpanStart);
         var line = Layout.NewLineOf(parent);
         var indented = $"{line}{Layout.IndentationOf(neighbour)}";

@@ -50,7 +50,7 @@ public sealed class ReducerFix() : SinkFix("SCUT0005", "SCUT0017", "SCUT0018", "
         const string Key = "Scuttlegen.MethodModifiers";
 
         // The store calls a migration from its own class.
-        var isMigration = symbol.GetAttributes().Any(static data => data.AttributeClass?.Name == "StateMigrationAttribute");
+        var isMigration = symbol.GetAttributes().Any(static data => data.AttributeClass?.Name == Attributes.StateMigration);
         List<NodeEdit> widened = isMigration ? [] : [.. Visibility.MakeInternal(symbol, cancellation)];
         if (symbol.IsStatic)
             return widened.Count == 0 ? null : new Offer($"Make '{symbol.Name}' accessible", Key, FixKind.Safe, [.. widened]);

@@ -44,7 +44,7 @@ internal sealed record CollectionCreation(string TypeName, ITypeSymbol Before, C
             ImplicitArrayCreationExpressionSyntax => NodeEdit.Of(value, old => Filled(old, ((ImplicitArrayCreationExpressionSyntax)old).Initializer.Expressions.Select(Element), written, comparer, model)),
             _ => null,
         };
-        return edit is null ? null : NeedsComparer ? edit.With(type).With(comparer) : edit.With(type);
+        return edit is null ? null : NeedsComparer ? LongInitializers.Wrap(edit.With(type).With(comparer)) : edit.With(type);
     }
 
     /// <summary>The change that converts a finished collection.</summary>

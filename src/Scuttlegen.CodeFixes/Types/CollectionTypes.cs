@@ -7,60 +7,21 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Which collection takes another's place, and what becomes of those inside it.</summary>
 internal sealed class CollectionTypes
 {
-    private readonly IReadOnlyDictionary<string, string> _names;
+    private readonly Func<CollectionKind, string?> _column;
+    private readonly string? _forArrays;
     private readonly bool _isDeep;
 
-    private CollectionTypes(bool isDeep, IReadOnlyDictionary<string, string> names)
-    {
-        _isDeep = isDeep;
-        _names = names;
-    }
+    private CollectionTypes(bool isDeep, string? forArrays, Func<CollectionKind, string?> column) =>
+        (_isDeep, _forArrays, _column) = (isDeep, forArrays, column);
 
     /// <summary>For those whose order is not defined, the sorted one of the same mutability.</summary>
-    public static readonly CollectionTypes Sorted = new(isDeep: false, new Dictionary<string, string>(StringComparer.Ordinal)
-    {
-        ["Dictionary"] = "SortedDictionary",
-        ["HashSet"] = "SortedSet",
-        ["ImmutableDictionary"] = "ImmutableSortedDictionary",
-        ["ImmutableHashSet"] = "ImmutableSortedSet",
-    });
+    public static readonly CollectionTypes Sorted = new(isDeep: false, forArrays: null, static kind => kind.Sorted);
 
-    /// <summary>For those that a state must not have, the immutable one, through and through; an array is <c>[]</c> here.</summary>
-    public static readonly CollectionTypes Immutable = new(isDeep: true, new Dictionary<string, string>(StringComparer.Ordinal)
-    {
-        ["[]"] = "ImmutableArray",
-        ["List"] = "ImmutableList",
-        ["IList"] = "ImmutableList",
-        ["ICollection"] = "ImmutableList",
-        ["IEnumerable"] = "ImmutableList",
-        ["IReadOnlyList"] = "ImmutableList",
-        ["IReadOnlyCollection"] = "ImmutableList",
-        ["Dictionary"] = "ImmutableSortedDictionary",
-        ["IDictionary"] = "ImmutableSortedDictionary",
-        ["IReadOnlyDictionary"] = "ImmutableSortedDictionary",
-        ["SortedDictionary"] = "ImmutableSortedDictionary",
-        ["SortedList"] = "ImmutableSortedDictionary",
-        ["ImmutableDictionary"] = "ImmutableSortedDictionary",
-        ["HashSet"] = "ImmutableSortedSet",
-        ["ISet"] = "ImmutableSortedSet",
-        ["IReadOnlySet"] = "ImmutableSortedSet",
-        ["SortedSet"] = "ImmutableSortedSet",
-        ["ImmutableHashSet"] = "ImmutableSortedSet",
-        // ImmutableQueue and ImmutableStack have no codec. The list begins with the element that is taken next.
-        ["Queue"] = "ImmutableList",
-        ["Stack"] = "ImmutableList",
-    });
+    /// <summary>For those that a state must not have, the immutable one, through and through.</summary>
+    public static readonly CollectionTypes Immutable = new(isDeep: true, "ImmutableArray", static kind => kind.Replacement);
 
     /// <summary>For new collections that are put behind a read-only interface: compact, and never changed again.</summary>
-    public static readonly CollectionTypes Frozen = new(isDeep: false, new Dictionary<string, string>(StringComparer.Ordinal)
-    {
-        ["[]"] = "ImmutableArray",
-        ["List"] = "ImmutableArray",
-        ["Dictionary"] = "ImmutableSortedDictionary",
-        ["SortedDictionary"] = "ImmutableSortedDictionary",
-        ["HashSet"] = "ImmutableSortedSet",
-        ["SortedSet"] = "ImmutableSortedSet",
-    });
+    public static readonly CollectionTypes Frozen = new(isDeep: false, "ImmutableArray", static kind => kind.Frozen);
 
     /// <summary>Whether collection expressions, apart from empty ones of text, make the type as it should be.</summary>
     public static bool IsSorted(string type) => type.IndexOf("Sorted", StringComparison.Ordinal) >= 0;
@@ -75,9 +36,9 @@ internal sealed class CollectionTypes
     /// <summary>The type that takes the place of <paramref name="type"/>, without arguments; <see langword="null"/> where it stays.</summary>
     public string? NewNameOf(ITypeSymbol? type) => type switch
     {
-        IArrayTypeSymbol { Rank: 1 } => _names.TryGetValue("[]", out var array) ? array : null,
-        INamedTypeSymbol { IsGenericType: true } named when named.ContainingNamespace.ToDisplayString().StartsWith("System.Collections.", StringComparison.Ordinal) =>
-            _names.TryGetValue(named.Name, out var other) && (!IsSorted(other) || CanBeSorted(named.TypeArguments[0])) ? other : null,
+        IArrayTypeSymbol { Rank: 1 } => _forArrays,
+        INamedTypeSymbol named when KnownCollections.Of(named) is { } kind && _column(kind) is { } other =>
+            !IsSorted(other) || CanBeSorted(named.TypeArguments[0]) ? other : null,
         _ => null,
     };
 

@@ -2,6 +2,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Language;
 using Scuttlegen.Analyzers.Usage;
 
 namespace Scuttlegen.CodeFixes;
@@ -13,7 +14,7 @@ internal static class FilledCopy
     public static NodeEdit? EditOf(
         ExpressionSyntax value, ISymbol member, CollectionCreation creation, SemanticModel model, CancellationToken cancellation)
     {
-        if (!creation.IsImmutable || CollectionCalls.IsImmutable(creation.Before))
+        if (!creation.IsImmutable || KnownCollections.IsImmutable(creation.Before))
             return null;
 
         // new(state.Counts) { [key] = count }
@@ -34,7 +35,7 @@ internal static class FilledCopy
     {
         if (value is CollectionExpressionSyntax || model.GetOperation(value, cancellation) is not { } operation)
             return false;
-        if (Variables.NamedBy(operation) is not { } variable || value.FirstAncestorOrSelf<StatementSyntax>() is ReturnStatementSyntax)
+        if (Locals.NamedBy(operation) is not { } variable || value.FirstAncestorOrSelf<StatementSyntax>() is ReturnStatementSyntax)
             return operation is not IFieldReferenceOperation;
         var loop = Variables.LoopsAround(operation).LastOrDefault(outer => !outer.Span.Contains(variable.Locations[0].SourceSpan));
         return !References.To(variable, model.Compilation, cancellation)

@@ -17,7 +17,7 @@ internal sealed class FirstStateEdits(INamedTypeSymbol state, FirstState first, 
         from store in StateTypes.For(compilation).FindStores()
         let found = FirstState.Of(store, compilation, cancellation)
         where found is not null && found.HasSource(found.Root)
-        from type in found.Slices.Prepend(found.Root)
+        from type in found.MemberTypes.Prepend(found.Root)
         select new FirstStateEdits(type, found, compilation, cancellation);
 
     /// <summary>Adds a computed <c>Initial</c>. A stored one could read static fields before they are set.</summary>

@@ -6,14 +6,11 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Finds the base types that have no wire form yet, and their cases.</summary>
 internal static class Hierarchies
 {
-    private const string Derived = "System.Text.Json.Serialization.JsonDerivedTypeAttribute";
-    private const string Union = "Scuttlegen.GossipUnionAttribute";
-
     /// <summary>The base types that a member, a type or the state of a store holds, however deep.</summary>
     public static List<INamedTypeSymbol> Below(ISymbol? start, Compilation compilation)
     {
         var found = new List<INamedTypeSymbol>();
-        var seen = new HashSet<ITypeSymbol>(TypesWithDeclaredCodec(compilation), SymbolEqualityComparer.Default);
+        var seen = new HashSet<ITypeSymbol>(Attributes.TypesWithDeclaredCodec(compilation), SymbolEqualityComparer.Default);
         Visit(start);
         return found;
 
@@ -34,10 +31,10 @@ internal static class Hierarchies
         IEnumerable<ISymbol> Enter(INamedTypeSymbol type)
         {
             if (!seen.Add(type) || type.DeclaringSyntaxReferences.IsEmpty || HasOwnCodec(type)) return [];
-            if (Find(type, "Scuttlegen.GossipStoreAttribute").FirstOrDefault() is { } store) return TypesIn(store);
+            if (Attributes.Find(type, Attributes.Store) is { } store) return store.Types().OfType<INamedTypeSymbol>();
 
             // A concrete base type has a wire form already, which released actions may use. The fields include those of properties.
-            if (!type.IsAbstract) return WithBases(type).SelectMany(static part => part.GetMembers()).Where(IsInstanceField);
+            if (!type.IsAbstract) return type.WithBases().SelectMany(static part => part.GetMembers()).Where(IsInstanceField);
 
             var cases = CasesOf(type);
             var isUnion = HasFixedCases(type, compilation) && cases.TrueForAll(static @case => @case.IsSealed);
@@ -46,18 +43,16 @@ internal static class Hierarchies
         }
     }
 
-    private static IEnumerable<AttributeData> ListOf(INamedTypeSymbol type) => Find(type, Derived);
-
-    public static AttributeData? MarkOf(INamedTypeSymbol type) => Find(type, Union).FirstOrDefault();
+    public static AttributeData? MarkOf(INamedTypeSymbol type) => Attributes.Find(type, Attributes.Union);
 
     /// <summary>Whether the generator knows the cases: <c>[GossipUnion]</c> lists them, or a closed type of the project has them.</summary>
-    public static bool HasFixedCases(INamedTypeSymbol type, Compilation compilation) => Find(type, Union).SelectMany(TypesIn).Any()
+    public static bool HasFixedCases(INamedTypeSymbol type, Compilation compilation) => Unions.ListedCases(type).Any()
         || (ClosedCases(type).Count > 0 && SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly));
 
     /// <summary>The concrete cases in the listed order. An abstract one stands for those that it lists itself.</summary>
     public static List<INamedTypeSymbol> CasesOf(INamedTypeSymbol union)
     {
-        if (Find(union, Union).SelectMany(TypesIn).ToList() is { Count: > 0 } listed) return listed;
+        if (Unions.ListedCases(union).ToList() is { Count: > 0 } listed) return listed;
 
         // A closed type is a union in its own project, and must keep the indices that it has there.
         var cases = ClosedCases(union);
@@ -67,7 +62,7 @@ internal static class Hierarchies
 
         void Collect(INamedTypeSymbol parent)
         {
-            foreach (var type in ListOf(parent).SelectMany(TypesIn).Where(seen.Add))
+            foreach (var type in JsonCasesOf(parent).Where(seen.Add))
             {
                 if (type.IsAbstract) Collect(type);
                 else cases.Add(type);
@@ -77,21 +72,12 @@ internal static class Hierarchies
 
     private static IEnumerable<INamedTypeSymbol> DerivedFrom(INamedTypeSymbol union) => StateTypes
         .TypesIn(union.ContainingAssembly.GlobalNamespace)
-        .Where(type => !type.IsAbstract && WithBases(type).Concat(type.AllInterfaces).Contains(union, SymbolEqualityComparer.Default))
+        .Where(type => !type.IsAbstract && type.WithBases().Concat(type.AllInterfaces).Contains(union, SymbolEqualityComparer.Default))
         .OrderBy(static type => type.Locations[0].SourceTree?.FilePath, StringComparer.Ordinal)
         .ThenBy(static type => type.Locations[0].SourceSpan.Start);
 
-    private static List<INamedTypeSymbol> ClosedCases(INamedTypeSymbol union)
-    {
-        var isClosed = union.InstanceConstructors.All(constructor => constructor.DeclaredAccessibility == Accessibility.Private
-            || (constructor.Parameters is [var copied] && SymbolEqualityComparer.Default.Equals(copied.Type, union)));
-        return isClosed
-            ? [.. Nested(union).Where(type => !type.IsAbstract && WithBases(type).Contains(union, SymbolEqualityComparer.Default))]
-            : [];
-
-        static IEnumerable<INamedTypeSymbol> Nested(INamedTypeSymbol outer) =>
-            outer.GetMembers().OfType<INamedTypeSymbol>().SelectMany(static type => Nested(type).Prepend(type));
-    }
+    private static List<INamedTypeSymbol> ClosedCases(INamedTypeSymbol union) =>
+        Unions.IsClosed(union) ? Unions.NestedCases(union).FindAll(static type => !type.IsAbstract) : [];
 
     private static bool IsInstanceField(ISymbol member) => member is IFieldSymbol { IsStatic: false };
 
@@ -100,20 +86,8 @@ internal static class Hierarchies
         type.AllInterfaces.Any(static contract => contract.Name == "ICborCodec")
         && !type.GetAttributes().Any(static attribute => attribute.AttributeClass?.ContainingAssembly?.Name == "Scuttlegen.Runtime");
 
-    private static IEnumerable<ITypeSymbol> TypesWithDeclaredCodec(Compilation compilation) =>
-        from assembly in compilation.SourceModule.ReferencedAssemblySymbols.Prepend(compilation.Assembly)
-        from attribute in assembly.GetAttributes()
-        where attribute.AttributeClass is { Name: "GossipCodecAttribute", Arity: > 0 }
-        select attribute.AttributeClass!.TypeArguments[0];
-
-    private static IEnumerable<AttributeData> Find(INamedTypeSymbol type, string name) =>
-        type.GetAttributes().Where(attribute => attribute.AttributeClass?.ToDisplayString() == name);
-
-    private static IEnumerable<INamedTypeSymbol> TypesIn(AttributeData attribute) => attribute.ConstructorArguments
-        .Where(static argument => !argument.IsNull)
-        .SelectMany(static argument => argument.Kind == TypedConstantKind.Array ? argument.Values : [argument])
-        .Select(static argument => argument.Value).OfType<INamedTypeSymbol>();
-
-    private static IEnumerable<INamedTypeSymbol> WithBases(INamedTypeSymbol type) =>
-        type.BaseType is { } parent ? WithBases(parent).Prepend(type) : [type];
+    private static IEnumerable<INamedTypeSymbol> JsonCasesOf(INamedTypeSymbol type) => type.GetAttributes()
+        .Where(static data => data.AttributeClass.Is("System.Text.Json.Serialization", "JsonDerivedTypeAttribute"))
+        .SelectMany(static data => data.Types())
+        .OfType<INamedTypeSymbol>();
 }

@@ -73,7 +73,7 @@ public sealed class ImmutableMemberFix() : DeclarationFix("Scuttlegen.MakeImmuta
         var kind = FixKind.Safe;
 
         // An action may hold a mutable collection, so its setter is mended alone.
-        var keepsType = edits.Count > 0 && Marks.Has(member.ContainingType, "GossipActionAttribute");
+        var keepsType = edits.Count > 0 && Attributes.Has(member.ContainingType, Attributes.Action);
         if (!keepsType && !CollectionTypes.Immutable.Freezes(type))
             return null;
         if (!keepsType && CollectionTypes.Immutable.NewNameOf(type) is not null)

@@ -30,7 +30,8 @@ internal static class PlainRecord
         return initial is null ? plain : InitialStateFix.WithFirstMember(plain, property);
     }
 
-    private static bool IsMark(AttributeSyntax attribute) => attribute.Name.GetLastToken().ValueText is "CrdtState" or "CrdtStateAttribute";
+    private static bool IsMark(AttributeSyntax attribute) =>
+        Attributes.IsSpelled(attribute.Name.GetLastToken().ValueText, Attributes.CrdtState);
 
     /// <summary>A call that is left as it is no longer compiles, which withdraws the offer.</summary>
     private static IEnumerable<NodeEdit> ReplaceWithCalls(

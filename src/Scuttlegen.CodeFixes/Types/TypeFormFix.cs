@@ -55,5 +55,5 @@ public sealed class TypeFormFix() : SinkFix("SCUT0011", "SCUT0032", "SCUT3002", 
         }
     }
 
-    private static bool NeedsRecord(AttributeData data) => data.AttributeClass?.Name is "CrdtStateAttribute" or "RowAttribute";
+    private static bool NeedsRecord(AttributeData data) => data.AttributeClass?.Name is Attributes.CrdtState or Attributes.Row;
 }

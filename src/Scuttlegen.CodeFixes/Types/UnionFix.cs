@@ -49,7 +49,7 @@ public sealed class UnionFix() : SinkFix("SCUT3001", "SCUT3005", "SCUT4001")
         if (Hierarchies.MarkOf(union)?.ApplicationSyntaxReference?.GetSyntax(cancellation) is AttributeSyntax empty)
             return NodeEdit.Of(empty, old => old.WithArgumentList(SyntaxFactory.ParseAttributeArgumentList(arguments)));
 
-        var attribute = TypeReference.At(position, "Scuttlegen", "GossipUnionAttribute", model);
+        var attribute = TypeReference.At(position, "Scuttlegen", Attributes.Union, model);
         return NodeEdit.Of(declaration, old => AttributeMark.AddWithArguments(old, attribute.Name, arguments)).With(attribute);
     }
 

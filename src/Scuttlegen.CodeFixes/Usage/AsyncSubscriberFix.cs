@@ -44,7 +44,7 @@ public sealed class AsyncSubscriberFix() : SinkFix(RuleIds.AsyncSubscriber)
     {
         if (model.GetTypeInfo(sink, cancellation).ConvertedType is not INamedTypeSymbol { TypeArguments: [var value] })
             yield break;
-        var isEvent = value.Name is "StoreEvent" or "Update" && Marks.IsOfToolkit(value);
+        var isEvent = value.Name is "StoreEvent" or "Update" && Namespaces.IsOfToolkit(value);
         var helper = $"{Name}<{value.ToMinimalDisplayString(model, sink.SpanStart)}>";
         var option = isEvent ? "onlyNewest: false" : "onlyNewest: true";
         List<NodeEdit> edits = [new(sink, old => SyntaxFactory.ParseExpression($"{helper}({old}, {option})").WithTriviaFrom(old))];

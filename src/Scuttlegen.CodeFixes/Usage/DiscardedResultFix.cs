@@ -1,10 +1,11 @@
 using System.Composition;
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers;
+using Scuttlegen.Analyzers.Language;
 using Scuttlegen.Analyzers.Usage;
 
 namespace Scuttlegen.CodeFixes;
@@ -21,7 +22,7 @@ public sealed class DiscardedResultFix() : SinkFix(RuleIds.DiscardedResult)
             yield break;
         if (OriginalOf(value) is not { } original)
             yield break;
-        if (Variables.NamedBy(original) is { } variable && !Variables.MayBeReadAfter(variable, value))
+        if (Locals.NamedBy(original) is { } variable && !Variables.MayBeReadAfter(variable, value))
             yield break;
 
         var name = original.Syntax.ToString();

@@ -136,7 +136,7 @@ internal sealed class HookFindings(Compilation compilation, Action<IMethodSymbol
         if (fitting.Count == 0)
         {
             return guard.Slice is null
-                ? $"its state '{guard.State.ShortName}' is neither the state of a store in this project nor the type of one of its settable public properties, so it would never be asked"
+                ? $"it would never run, because no store in this project has '{guard.State.ShortName}' as its state, or as a settable public property of that"
                 : $"no store's state has a settable public property '{guard.Slice}' of type '{guard.State.ShortName}'; correct its Slice";
         }
 

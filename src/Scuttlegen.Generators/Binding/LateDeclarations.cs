@@ -201,7 +201,7 @@ internal sealed class LateDeclarations(Compilation compilation, GeneratorView vi
             return;
         }
 
-        if (DataTypes.Of(action, compilation).FirstOrDefault(found => CrdtInterfaces.IsDelta(found.Type)) is var (delta, member))
+        if (DataTypes.Of(action, compilation).FirstOrDefault(found => CrdtTypes.IsDelta(found.Type)) is var (delta, member))
             Report(delta, member?.Locations.FirstOrDefault(), $"'{delta.Name}'", $"'{action.Name}' has no codec", WayToSee(delta));
     }
 
@@ -217,7 +217,7 @@ internal sealed class LateDeclarations(Compilation compilation, GeneratorView vi
             Report(state, LocationOf(store, attribute), $"the initial '{state.Name}'", $"'{store.Name}' cannot open", "declare it by hand");
     }
 
-    private static string WayToSee(INamedTypeSymbol type) => CrdtInterfaces.IsDelta(type)
+    private static string WayToSee(INamedTypeSymbol type) => CrdtTypes.IsDelta(type)
         ? $"write its name after that of its record, as '{TypeNames.Short(type)}'"
         : $"declare '{type.Name}' by hand, or {OwnProject}";
 
@@ -229,7 +229,7 @@ internal sealed class LateDeclarations(Compilation compilation, GeneratorView vi
     private void Report(ISymbol late, Location? location, string name, string consequence, string wayOut, ITypeSymbol? type = null)
     {
         if (!_reported.Add(late)) return;
-        var adder = late is ITypeSymbol added && CrdtInterfaces.IsDelta(added) ? "[CrdtState]" : "Another source generator";
+        var adder = late is ITypeSymbol added && CrdtTypes.IsDelta(added) ? "[CrdtState]" : "Another source generator";
         var properties = type is null ? null : CodecAdvice.PropertiesOf(type, wayOut);
         report(Diagnostic.Create(Descriptors.LateDeclaration, location, properties, adder, name, consequence, wayOut));
     }

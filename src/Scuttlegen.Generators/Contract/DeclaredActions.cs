@@ -79,7 +79,7 @@ internal sealed class DeclaredActions
     private void AddEdits(INamedTypeSymbol store)
     {
         if (SeenExtractor.StateOf(store) is not { } state) return;
-        foreach (var edit in StoreExtractor.SliceProperties(state, store, Compilation).SelectMany(StoreTables.EditsOf))
+        foreach (var edit in StoreSymbols.SlicesOf(state, store, Compilation).SelectMany(StoreTables.EditsOf))
         {
             var kind = TableTypes.KindOf(edit)!;
             _kinds.Add(kind);

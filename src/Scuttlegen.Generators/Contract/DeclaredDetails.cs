@@ -47,8 +47,8 @@ internal sealed class DeclaredDetails
         { SpecialType: SpecialType.System_String } => new AtomNode("text"),
         _ when ScalarTypes.Find(type) is { } scalar => new AtomNode(scalar.Layout),
         INamedTypeSymbol { EnumUnderlyingType: { } underlying } values => Enum(values, underlying),
-        INamedTypeSymbol state when CrdtInterfaces.IsState(state) => State(state),
-        _ when CrdtInterfaces.IsDelta(type) => new GroupNode("delta", '(', [new(null, State(type.ContainingType))]),
+        INamedTypeSymbol state when CrdtTypes.IsState(state) => State(state),
+        _ when CrdtTypes.IsDelta(type) => new GroupNode("delta", '(', [new(null, State(type.ContainingType))]),
         INamedTypeSymbol named => Codec(named),
         _ => new AtomNode("unknown"),
     };

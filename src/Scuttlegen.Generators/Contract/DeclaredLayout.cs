@@ -178,7 +178,7 @@ internal sealed class DeclaredLayout
     /// <summary>The text of a member's value in the initial state; <see langword="null"/> if the build cannot work it out.</summary>
     private string? InitialValue(ITypeSymbol type, string[] path, MemberDefault declared, INamedTypeSymbol store)
     {
-        if (InitialStates.FindStatic(type, store, Compilation) is { } initial)
+        if (StoreSymbols.InitialOf(type, store, Compilation) is { } initial)
             return new FixedValues(Compilation, readsBodies: true).SpellPart(initial, path);
         if (path.Length == 0) return declared.Text;
 

@@ -30,7 +30,7 @@ public sealed class DrawAnalyzer : DiagnosticAnalyzer
     private static void Analyze(CompilationAnalysisContext context)
     {
         var compilation = context.Compilation;
-        if (compilation.GetTypeByMetadataName("Scuttlegen.GossipActionAttribute") is null) return;
+        if (!Attributes.AreIn(compilation)) return;
         var project = new ProjectDraws(compilation, context.CancellationToken);
         var shipped = WireContract.Of(context.Options.AdditionalFiles, context.CancellationToken)?.Shipped;
         var changes = new ReleasedCalls(project, shipped).FindChanges();

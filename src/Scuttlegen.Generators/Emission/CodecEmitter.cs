@@ -63,7 +63,7 @@ internal sealed class CodecEmitter(
                 writer.Unindent();
                 break;
             case BytesType { Shape: BytesShape.ImmutableArray } bytes:
-                writer.Line($"if ({value}.IsDefault)").Indent().Line("writer.WriteNull();").Unindent()
+                writer.Line($"if ({NoteArray(value)}.IsDefault)").Indent().Line("writer.WriteNull();").Unindent()
                     .Line("else").Indent().Line($"writer.Write{Block(bytes)}({value}.AsSpan());").Unindent();
                 break;
             default:
@@ -76,12 +76,17 @@ internal sealed class CodecEmitter(
                     BytesType { Shape: BytesShape.Array } bytes => $"writer.Write{Block(bytes)}({value});",
                     BytesType bytes => $"writer.Write{Block(bytes)}({value}.Span);",
                     CodecType codec => $"global::Scuttlegen.Wire.{codec.Holder}.Write<{codec.Arguments}>(ref writer, {value});",
+                    SequenceType { Shape: SequenceShape.ImmutableArray } array =>
+                        $"{Method("Write", array)}(ref writer, {NoteArray(value)});",
                     HelperType helper => $"{Method("Write", helper)}(ref writer, {value});",
                     _ => throw new InvalidOperationException($"No write for {type}."),
                 });
                 break;
         }
     }
+
+    // Only the codecs of actions are sized.
+    private string NoteArray(string value) => isSized ? $"writer.NoteArray({value})" : value;
 
     public string Read(WireType type) => type switch
     {

@@ -8,7 +8,7 @@ internal static class CrdtDeltaEmitter
 {
     public static void EmitDelta(IndentedWriter writer, CrdtStateModel state)
     {
-        const string Name = CrdtStateModel.DeltaName;
+        const string Name = CrdtTypes.DeltaName;
         writer.Line()
             .Line($"/// <summary>The changes of a <c>{state.Name}</c>: the deltas of its members, most of which are empty.</summary>")
             .Line(Boilerplate.GeneratedCode)

@@ -133,7 +133,7 @@ internal sealed class AccessorCode
         if (name.Parent is MemberBindingExpressionSyntax or NameColonSyntax or NameEqualsSyntax) yield break;
         if (name.Parent is MemberAccessExpressionSyntax access && access.Name == name
             && access.Expression is not (ThisExpressionSyntax or BaseExpressionSyntax)) yield break;
-        for (var part = _property.ContainingType; part is not null; part = part.BaseType)
+        foreach (var part in _property.ContainingType.WithBases())
         {
             foreach (var member in part.GetMembers(name.Identifier.ValueText))
             {

@@ -95,7 +95,7 @@ internal static class ActionExtractor
     public static EquatableArray<string> Supertypes(INamedTypeSymbol action)
     {
         var types = new List<INamedTypeSymbol>(action.AllInterfaces);
-        for (var part = action.BaseType; part is not null; part = part.BaseType) types.Add(part);
+        foreach (var part in action.BaseType.WithBases()) types.Add(part);
         return types.Where(type =>
                 !TypeNames.Assembly(type).IsPlatform
                 && !type.OriginalDefinition.Is(Attributes.Namespace, "IGossipAction`1")
@@ -113,7 +113,7 @@ internal static class ActionExtractor
     /// <summary>A name that hides nothing and that nothing hides.</summary>
     public static string UnusedMemberName(INamedTypeSymbol type, string name)
     {
-        for (var part = type; part is not null; part = part.BaseType)
+        foreach (var part in type.WithBases())
         {
             if (part.GetMembers(name).Length > 0) return UnusedMemberName(type, name + "_");
         }
@@ -144,7 +144,7 @@ internal static class ActionExtractor
         var reason = action switch
         {
             { IsStatic: true } => "a static class has no instances; declare a sealed record",
-            { IsAbstract: true } => "it is abstract, and receivers create the very type; mark the types derived from it instead",
+            { IsAbstract: true } => "it is abstract, so other peers cannot create it; mark the types derived from it instead",
             { IsRefLikeType: true } => "a ref struct cannot be kept in the log; declare a readonly record struct",
             { IsFileLocal: true } => "it is local to its file, and its codec is generated into another; remove 'file'",
             _ when KnownSyntax.IsNewer(action) => "its syntax is newer than the generator; declare a sealed record",

@@ -50,7 +50,7 @@ internal static class CrdtStateExtractor
     }
 
     private static bool IsUsable(ITypeSymbol type, INamedTypeSymbol state) =>
-        CrdtInterfaces.Merges(type) && FaultOf(type, state) is null && !Values.MapValues.IsInvalid(type);
+        CrdtTypes.Merges(type) && FaultOf(type, state) is null && !Values.MapValues.IsInvalid(type);
 
     private static bool HasValidShape(INamedTypeSymbol state, Problems problems)
     {
@@ -60,8 +60,8 @@ internal static class CrdtStateExtractor
             { IsFileLocal: true } => "it is local to its file, and its operations are generated into another; remove 'file'",
             { BaseType.SpecialType: not SpecialType.System_Object } => "it derives from another record, whose own merge would lose what it adds; hold that record as a member",
             { IsSealed: false } => "it is not sealed, and a merge would lose what a derived record adds; declare it sealed",
-            _ when state.Name == CrdtStateModel.DeltaName || state.TypeParameters.Any(p => p.Name == CrdtStateModel.DeltaName) =>
-                $"its deltas are a nested type of the name '{CrdtStateModel.DeltaName}'; choose another name",
+            _ when state.Name == CrdtTypes.DeltaName || state.TypeParameters.Any(p => p.Name == CrdtTypes.DeltaName) =>
+                $"its deltas are a nested type of the name '{CrdtTypes.DeltaName}'; choose another name",
             _ => null,
         };
         if (reason is not null && state.BaseType is not { TypeKind: TypeKind.Error }) Refuse(state, problems, reason);
@@ -87,12 +87,12 @@ internal static class CrdtStateExtractor
 
     public static bool IsGenerated(ISymbol member)
     {
-        if (member.Name is Empty or With or CrdtStateModel.DeltaName) return true;
+        if (member.Name is Empty or With or CrdtTypes.DeltaName) return true;
         return member switch
         {
             IMethodSymbol { AssociatedSymbol: null } method =>
-                (Operations.Contains(method.Name) && method.Parameters.Length == 1) || method.ExplicitInterfaceImplementations.Any(i => CrdtInterfaces.IsImplemented(i.ContainingType)),
-            IPropertySymbol property => Operations.Contains(property.Name) || property.ExplicitInterfaceImplementations.Any(i => CrdtInterfaces.IsImplemented(i.ContainingType)),
+                (Operations.Contains(method.Name) && method.Parameters.Length == 1) || method.ExplicitInterfaceImplementations.Any(i => CrdtTypes.IsImplemented(i.ContainingType)),
+            IPropertySymbol property => Operations.Contains(property.Name) || property.ExplicitInterfaceImplementations.Any(i => CrdtTypes.IsImplemented(i.ContainingType)),
             IMethodSymbol => false,
             _ => Operations.Contains(member.Name),
         };
@@ -106,13 +106,13 @@ internal static class CrdtStateExtractor
         var locals = new LocalNames("reader", "writer", "value", "other", "delta", "count", "place");
         foreach (var member in shape.Members)
         {
-            if (CrdtInterfaces.IsDelta(member.Type))
+            if (CrdtTypes.IsDelta(member.Type))
                 Fail(member.Symbol, new Fault("it is the delta of another [CrdtState]", "hold that state, and merge the delta into it"));
 
             // The compiler has said why.
             else if (member.Symbol.Name.Length == 0 || member.Type.TypeKind == TypeKind.Error) isComplete = false;
             else if (FaultOf(member, state) is { } fault) Fail(member.Symbol, fault);
-            else if (!CrdtInterfaces.Merges(member.Type)) isComplete = false; // SCUT4005 says so.
+            else if (!CrdtTypes.Merges(member.Type)) isComplete = false; // SCUT4005 says so.
             else if (Values.MapValues.IsInvalid(member.Type)) isComplete = false; // SCUT4021 says so.
             else members.Add(Model(member, parameters, locals));
         }
@@ -149,19 +149,19 @@ internal static class CrdtStateExtractor
         if (Attributes.IsLocalSlice(property))
             return new Fault("it is a local slice, this peer's own, and would not merge", $"hold it beside '{state.Name}', in a record around both");
         if (property.Type.NullableAnnotation == NullableAnnotation.Annotated || property.Type.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T)
-            return new Fault("it may be null, and null merges with nothing", "remove the '?': the least value, Empty, stands for nothing");
+            return new Fault("it may be null, and null cannot be merged", "remove the '?', and use Empty in place of null");
         return FaultOf(property.Type, state);
     }
 
     private static Fault? FaultOf(ITypeSymbol type, INamedTypeSymbol state)
     {
-        if (!CrdtInterfaces.Merges(type)) return null;
-        if (!CrdtInterfaces.IsCrdt(type))
+        if (!CrdtTypes.Merges(type)) return null;
+        if (!CrdtTypes.MergesWithItself(type))
             return new Fault($"'{TypeNames.Short(type)}' merges with values of a type that it derives from, not with its own", "declare it with that type");
         if (HoldsItself(type, state)) return new Fault("it leads back to the type it is a member of, so that its least value would have no end", "hold the inner ones in a collection, such as an ORMap");
-        foreach (var part in new[] { type, CrdtInterfaces.DeltaOf(type) ?? type })
+        foreach (var part in new[] { type, CrdtTypes.DeltaOf(type) ?? type })
         {
-            if (!CrdtInterfaces.HasCodec(part))
+            if (!CrdtTypes.HasCodec(part))
                 return new Fault($"'{TypeNames.Short(part)}' has no canonical bytes", part is ITypeParameterSymbol ? $"constrain '{part.Name}' to Scuttlegen.Wire.ICborCodec<{part.Name}>" : $"implement Scuttlegen.Wire.ICborCodec<{TypeNames.Short(part)}> on it");
         }
 
@@ -174,7 +174,7 @@ internal static class CrdtStateExtractor
     private static bool HoldsItself(ITypeSymbol type, INamedTypeSymbol state, HashSet<ITypeSymbol> seen, int depth)
     {
         const int MaxDepth = 16;
-        if (!CrdtInterfaces.IsState(type) || !seen.Add(type)) return false;
+        if (!CrdtTypes.IsState(type) || !seen.Add(type)) return false;
         if (depth == MaxDepth || SymbolEqualityComparer.Default.Equals(type.OriginalDefinition, state.OriginalDefinition)) return true;
         return type.GetMembers().OfType<IPropertySymbol>().Any(property => !property.IsStatic && AutoProperties.IsAuto(property) && HoldsItself(property.Type, state, seen, depth + 1));
     }
@@ -182,8 +182,8 @@ internal static class CrdtStateExtractor
     private static CrdtMemberModel Model(ShapeMember member, LocalNames parameters, LocalNames locals)
     {
         var type = TypeNames.InCode(member.Type);
-        var isState = CrdtInterfaces.IsState(member.Type);
-        var delta = isState ? type + "." + CrdtStateModel.DeltaName : CrdtInterfaces.DeltaOf(member.Type) is { } own ? TypeNames.InCode(own) : null;
+        var isState = CrdtTypes.IsState(member.Type);
+        var delta = isState ? type + "." + CrdtTypes.DeltaName : CrdtTypes.DeltaOf(member.Type) is { } own ? TypeNames.InCode(own) : null;
 
         // Of a type parameter that may be either, no '?' says that there is no value.
         var isMutation = delta is not null || !(member.Type.IsReferenceType || member.Type.IsValueType);

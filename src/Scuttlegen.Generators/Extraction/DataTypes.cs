@@ -67,7 +67,7 @@ internal sealed class DataTypes
     {
         if (type is IArrayTypeSymbol array) Visit(array.ElementType, holder);
         if (type is not INamedTypeSymbol { TypeKind: not TypeKind.Delegate } named
-            || (named.TypeKind == TypeKind.Error && !CrdtInterfaces.IsDelta(named))) return;
+            || (named.TypeKind == TypeKind.Error && !CrdtTypes.IsDelta(named))) return;
         foreach (var argument in named.TypeArguments) Visit(argument, holder);
         var definition = named.OriginalDefinition;
         if (!SymbolEqualityComparer.Default.Equals(definition.ContainingAssembly, _compilation.Assembly)
@@ -84,7 +84,7 @@ internal sealed class DataTypes
             Visit(TypeOf(member), member);
         }
 
-        foreach (var @case in UnionShape.PossibleCases(definition)) Visit(@case, holder ?? definition);
+        foreach (var @case in Unions.PossibleCases(definition)) Visit(@case, holder ?? definition);
     }
 
     private static ITypeSymbol? TypeOf(ISymbol member) => member switch

@@ -12,7 +12,7 @@ namespace Scuttlegen.Generators.Extraction;
 /// </summary>
 internal sealed class DeclaredCodecs
 {
-    private const string Attribute = "GossipCodecAttribute`2";
+    private const string Attribute = Attributes.Codec + "`2";
     private const string Runtime = "Scuttlegen.Runtime";
 
     // Weakly, so that no compilation is kept.
@@ -68,7 +68,7 @@ internal sealed class DeclaredCodecs
     {
         if (Find(type, out var rival) is { } codec)
             return rival is null ? new CodecCheck(TypeNames.InCode(type) + ", " + TypeNames.InCode(codec)) : null;
-        return IsPartial(type) && !CrdtInterfaces.IsState(type) && LayoutExtractor.HasOwnCodec(type)
+        return IsPartial(type) && !CrdtTypes.IsState(type) && LayoutExtractor.HasOwnCodec(type)
             ? new CodecCheck(TypeNames.InCode(type)) : null;
     }
 

@@ -171,7 +171,7 @@ internal sealed class FixedValues(Compilation compilation, bool readsBodies = fa
     // The generator cannot see the member that it adds to a [CrdtState].
     private static bool IsGeneratedEmpty(IOperation operation) =>
         operation.Syntax is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "Empty" } access
-        && operation.SemanticModel?.GetSymbolInfo(access.Expression).Symbol is ITypeSymbol type && CrdtInterfaces.IsState(type);
+        && operation.SemanticModel?.GetSymbolInfo(access.Expression).Symbol is ITypeSymbol type && CrdtTypes.IsState(type);
 
     private string? SpellConversion(IConversionOperation conversion)
     {

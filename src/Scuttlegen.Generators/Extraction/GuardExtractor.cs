@@ -31,7 +31,7 @@ internal static class GuardExtractor
             isWide ? null : HookExtractor.KnownFacts(action, compilation),
             attribute.Named("Slice") as string,
             TakesContext: method.Parameters.Length == 3,
-            Attributes.KeptDrawsOf(method),
+            ReducerExtractor.KeptDrawsOf(method),
             VersionUses.RangeOf(attribute),
             VersionUses.MayReadVersion(method),
             StateUses.ReadsOf(method),

@@ -36,7 +36,7 @@ internal sealed class IdentityExtractor(INamedTypeSymbol within, Compilation com
         if (CheckScalar(type) is { } scalar) return scalar;
         if (type is IArrayTypeSymbol array) return array.IsSZArray ? Parts(type, array.ElementType) : Opaque(type);
         if (type is not INamedTypeSymbol { TypeKind: TypeKind.Class or TypeKind.Struct or TypeKind.Interface } named) return Opaque(type);
-        if (CrdtInterfaces.IsDelta(CrdtInterfaces.WithDeltaAsClass(named))) return ReferenceCheck.Instance;
+        if (CrdtTypes.IsDelta(CrdtTypes.WithDeltaAsClass(named))) return ReferenceCheck.Instance;
         if (named.OriginalDefinition.SpecialType == SpecialType.System_Nullable_T) return Parts(type, named.TypeArguments[0]);
         if (ImmutableCollections.Any(name => named.OriginalDefinition.Is(Collections, name))) return Parts(type, [.. named.TypeArguments]);
         if (named.OriginalDefinition.Is("System", "ReadOnlyMemory`1")) return EqualsCheck.Instance;
@@ -142,7 +142,7 @@ internal sealed class IdentityExtractor(INamedTypeSymbol within, Compilation com
     private List<(string Name, ITypeSymbol Type)>? DataOf(INamedTypeSymbol type)
     {
         // What other assemblies declare may change with them.
-        for (var part = type; part is { SpecialType: not (SpecialType.System_Object or SpecialType.System_ValueType) }; part = part.BaseType)
+        foreach (var part in type.WithBases().TakeWhile(static one => one.SpecialType is not (SpecialType.System_Object or SpecialType.System_ValueType)))
         {
             if (!SymbolEqualityComparer.Default.Equals(part.ContainingAssembly, compilation.Assembly) || part.GetMembers().Any(IsImplementedElsewhere)) return null;
         }

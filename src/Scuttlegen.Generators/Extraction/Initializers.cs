@@ -26,7 +26,7 @@ internal static class Initializers
         // The constructor may call another one, of its own type or of a base type.
         var callsSibling = own?.Initializer.IsKind(SyntaxKind.ThisConstructorInitializer) == true;
         var called = new List<IMethodSymbol>();
-        for (var type = constructor?.ContainingType; type is not null; type = type.BaseType)
+        foreach (var type in (constructor?.ContainingType).WithBases())
         {
             if (callsSibling || !SymbolEqualityComparer.Default.Equals(type, constructor!.ContainingType))
                 called.AddRange(type.InstanceConstructors);

@@ -33,7 +33,7 @@ internal sealed class InstanceStorage
     {
         var fields = new List<StoredField>();
         INamedTypeSymbol? unseen = null;
-        for (var part = type; part is not null; part = part.BaseType)
+        foreach (var part in type.WithBases())
         {
             if (part.SpecialType is SpecialType.System_Object or SpecialType.System_ValueType) break;
             if (part.DeclaringSyntaxReferences.Length > 0) AddDeclared(part, fields);

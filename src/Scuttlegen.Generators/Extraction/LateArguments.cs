@@ -67,8 +67,8 @@ internal sealed class LateArguments
             return null;
 
         var (written, repeated) = (Nesting(owner), Nesting(scope as INamedTypeSymbol));
-        var left = written.Except<INamedTypeSymbol>(repeated, SymbolEqualityComparer.Default).SelectMany(RowShape.WithBases).ToList();
-        var entered = repeated.Except<INamedTypeSymbol>(written, SymbolEqualityComparer.Default).SelectMany(RowShape.WithBases);
+        var left = written.Except<INamedTypeSymbol>(repeated, SymbolEqualityComparer.Default).SelectMany(BaseTypes.WithBases).ToList();
+        var entered = repeated.Except<INamedTypeSymbol>(written, SymbolEqualityComparer.Default).SelectMany(BaseTypes.WithBases);
         var different = left.Concat(entered).ToList();
         var ofFile = NamesOfFile(syntax.SyntaxTree);
         foreach (var name in list.Arguments.SelectMany(static argument => FirstNames(argument.Expression)))
@@ -77,7 +77,7 @@ internal sealed class LateArguments
             if (ofFile.Contains(text) || different.Exists(type => type.GetMembers(text).Length > 0)) return null;
 
             // Inside the type, a property hides a class with its name.
-            var hiding = repeated.SelectMany(RowShape.WithBases).SelectMany(type => type.GetMembers(text)).OfType<IPropertySymbol>();
+            var hiding = repeated.SelectMany(BaseTypes.WithBases).SelectMany(type => type.GetMembers(text)).OfType<IPropertySymbol>();
             if (name.Parent is MemberAccessExpressionSyntax && hiding.Any()) return null;
 
             // The other generator may have added the constant to a type that generated code is outside of.

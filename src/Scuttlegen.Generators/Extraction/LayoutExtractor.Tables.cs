@@ -47,7 +47,7 @@ internal sealed partial class LayoutExtractor
             return;
         }
 
-        if (store is null || StoreExtractor.SliceProperties(root, store, compilation)
+        if (store is null || StoreSymbols.SlicesOf(root, store, compilation)
             .Exists(slice => slice.Name == _path && SymbolEqualityComparer.Default.Equals(slice.Type, table))) return;
         var rules = new TableRules(shape.Row, compilation);
         if (rules.HasFormerChecks) Report(OnlyInRoot + "; move it there");

@@ -16,7 +16,7 @@ internal sealed partial class LayoutExtractor
     /// </param>
     private WireType? Classify(ITypeSymbol type, bool isMember = false)
     {
-        type = CrdtInterfaces.WithDeltaAsClass(type);
+        type = CrdtTypes.WithDeltaAsClass(type);
         if (type is INamedTypeSymbol { OriginalDefinition.SpecialType: SpecialType.System_Nullable_T } nullable)
         {
             var inner = Classify(nullable.TypeArguments[0]);
@@ -41,7 +41,7 @@ internal sealed partial class LayoutExtractor
         Types.Add(type);
         switch (type.TypeKind)
         {
-            case TypeKind.Error when CrdtInterfaces.IsDelta(type):
+            case TypeKind.Error when CrdtTypes.IsDelta(type):
                 return ClassifyCodec((INamedTypeSymbol)type, out _);
             case TypeKind.Error:
             case TypeKind.Class when Values.MapValues.IsInvalid(type):
@@ -75,14 +75,15 @@ internal sealed partial class LayoutExtractor
             : isCollection ? null
             : ClassifyCodec(named, out var hasCodec) is { } codec ? codec
             : hasCodec ? null
-            : store is null && ActionCollections.Find(named) is var (like, filled) ? ClassifyActionCollection(named, like, filled)
+            : store is null && KnownCollections.Of(named) is { OnWire: { } like } kind ? ClassifyActionCollection(named, like, kind)
             : ClassifyObject(named);
     }
 
     // A declared codec comes first, because released actions hold these types through one.
-    private HelperType? ClassifyActionCollection(INamedTypeSymbol type, string counterpart, MutableClass? filled)
+    private HelperType? ClassifyActionCollection(INamedTypeSymbol type, string counterpart, CollectionKind kind)
     {
         RoundTripsExactly = false;
+        var filled = kind.ReadAs is { } name ? new MutableClass(name, kind.IsWrapper) : null;
         if (type.TypeArguments is [var key, var value]) return Map(type, counterpart, key, value, filled);
         if (counterpart != "ImmutableList") return Set(type, counterpart, type.TypeArguments[0], filled);
         var mayBeSet = type.OriginalDefinition.SpecialType == SpecialType.System_Collections_Generic_ICollection_T;
@@ -244,7 +245,7 @@ internal sealed partial class LayoutExtractor
     }
 
     public static bool HasOwnCodec(INamedTypeSymbol type) =>
-        CrdtInterfaces.IsState(type) || CrdtInterfaces.IsDelta(type)
+        CrdtTypes.IsState(type) || CrdtTypes.IsDelta(type)
         || type.AllInterfaces.Any(i =>
             i.OriginalDefinition.Is("Scuttlegen.Wire", "ICborCodec`1") && SymbolEqualityComparer.Default.Equals(i.TypeArguments[0], type));
 

@@ -19,7 +19,8 @@ internal static class MutableParts
         if (type is not INamedTypeSymbol named) return true;
 
         // A read-only interface holds an array, which 'items as T[] ?? items.ToArray()' exposes.
-        if (TypeNames.Assembly(type).IsPlatform) return named.TypeKind == TypeKind.Interface || ActionCollections.Find(named) is not null;
+        if (TypeNames.Assembly(type).IsPlatform)
+            return named.TypeKind == TypeKind.Interface || KnownCollections.Of(named)?.OnWire is not null;
         if (type.TypeKind == TypeKind.Enum || TypeNames.IsOfScuttlegen(type)) return false;
 
         // Unions, nested actions and types with codecs have no shape. The cases of a union are listed by themselves.

@@ -151,7 +151,7 @@ internal sealed class ObjectShape
     /// <summary>The parts of a type come in the order in which the compiler is given the files, which differs between machines.</summary>
     private Fault? FaultOfOrder(List<ShapeMember> members, SourceView view)
     {
-        for (var type = _type; type is not null; type = type.BaseType)
+        foreach (var type in _type.WithBases())
         {
             if (!view.Shows(type)) continue;
             var own = members.Where(m =>

@@ -43,7 +43,7 @@ internal static class ReducerExtractor
             isWide ? null : HookExtractor.KnownFacts(action, compilation),
             slice,
             TakesContext: method.Parameters.Length == 3,
-            Attributes.KeptDrawsOf(method),
+            KeptDrawsOf(method),
             Commutes: attribute.Named("Commutes") is true,
             VersionUses.RangeOf(attribute),
             VersionUses.MayReadVersion(method),
@@ -83,4 +83,13 @@ internal static class ReducerExtractor
             return ($"its state '{TypeNames.Short(state)}' cannot be kept", null);
         return (null, null);
     }
+
+    /// <summary>The names under which a method goes on drawing, in ordinal order.</summary>
+    public static EquatableArray<KeptDraws> KeptDrawsOf(IMethodSymbol method) => method.GetAttributes()
+        .Where(static data => data.Is(Attributes.DrawsAs) && data.ConstructorArguments is [{ Value: string }])
+        .Select(static data => new KeptDraws(
+            (string)data.ConstructorArguments[0].Value!,
+            data.NamedArguments.FirstOrDefault(static argument => argument.Key == "Slice").Value.Value as string))
+        .OrderBy(static kept => kept.Name, StringComparer.Ordinal)
+        .ToEquatableArray();
 }

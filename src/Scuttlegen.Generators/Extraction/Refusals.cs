@@ -34,7 +34,7 @@ internal static class Refusals
     // Users cannot mark a type of the platform as a union.
     private static Fault ExplainPlatformType(INamedTypeSymbol type, bool isInState)
     {
-        if (ActionCollections.Find(type) is var (counterpart, _))
+        if (KnownCollections.Of(type)?.OnWire is { } counterpart)
         {
             return new(
                 type.TypeKind == TypeKind.Interface

@@ -21,7 +21,7 @@ internal static class Rights
 
     /// <summary>The declarations of an action, of its base classes and of its interfaces.</summary>
     public static IEnumerable<(INamedTypeSymbol Owner, AttributeData Attribute)> DeclarationsOf(INamedTypeSymbol action) =>
-        from type in action.AllInterfaces.Concat(RowShape.WithBases(action))
+        from type in action.AllInterfaces.Concat(action.WithBases())
         let attribute = TypeNames.Assembly(type).IsPlatform ? null : Attributes.Find(type, Attributes.DispatchedBy)
         where attribute is not null
         select (type, attribute);

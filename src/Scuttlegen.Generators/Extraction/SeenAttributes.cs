@@ -56,7 +56,7 @@ internal static class SeenAttributes
 
         if (SeenExtractor.StateOf(type) is { } state)
         {
-            foreach (var slice in StoreExtractor.SliceProperties(state, type, compilation))
+            foreach (var slice in StoreSymbols.SlicesOf(state, type, compilation))
             {
                 foreach (var data in Attributes.OfMember(slice).Where(IsOurs))
                     yield return Rights.IsRight(data) ? OfRight(slice, data, compilation) : new(slice, data, IsRepeated: false);

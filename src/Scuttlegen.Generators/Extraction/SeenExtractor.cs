@@ -32,7 +32,7 @@ internal static class SeenExtractor
                     .ToEquatableArray());
 
     public static ITypeSymbol? StateOf(INamedTypeSymbol store) =>
-        Attributes.Find(store, Attributes.Store)?.ConstructorArguments is [{ Value: ITypeSymbol { TypeKind: not TypeKind.Error } state }]
+        StoreSymbols.StateOf(store) is { TypeKind: not TypeKind.Error } state
             ? state
             : null;
 

@@ -24,7 +24,7 @@ internal readonly struct SourceView(IAssemblySymbol assembly)
 
     /// <summary>Whether the compiler wrote the method, be it known from source or from metadata.</summary>
     public static bool IsCompilerWritten(IMethodSymbol method) => method.ContainingType.DeclaringSyntaxReferences.Length == 0
-        ? AutoProperties.HasNoCode(method)
+        ? AutoProperties.IsCompilerGenerated(method)
         : method is { IsAbstract: false, IsExtern: false, AssociatedSymbol: not IPropertySymbol { IsPartialDefinition: true } }
             && (method.IsImplicitlyDeclared || method.DeclaringSyntaxReferences.All(static part => part.GetSyntax() is
                 ParameterSyntax or AccessorDeclarationSyntax { Body: null, ExpressionBody: null }));
@@ -33,7 +33,7 @@ internal readonly struct SourceView(IAssemblySymbol assembly)
     public static List<INamedTypeSymbol> HierarchyOf(INamedTypeSymbol type)
     {
         var parts = new List<INamedTypeSymbol>();
-        for (var part = type; part is not null; part = part.BaseType)
+        foreach (var part in type.WithBases())
         {
             if (part.SpecialType is not (SpecialType.System_Object or SpecialType.System_ValueType)) parts.Insert(0, part);
         }

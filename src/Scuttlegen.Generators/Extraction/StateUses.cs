@@ -108,7 +108,7 @@ internal static class StateUses
 
     private static bool IsInitOnly(ITypeSymbol state, string name)
     {
-        for (var part = state; part is not null; part = part.BaseType)
+        foreach (var part in state.WithBases())
         {
             var members = part.GetMembers(name);
             if (members.Length == 0) continue;

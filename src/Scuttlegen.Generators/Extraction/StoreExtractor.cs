@@ -82,7 +82,7 @@ internal static class StoreExtractor
             RequiresRights: attribute.Named("RequireRights") is true,
             AllRulesSince: attribute.Named("AllRulesSince") is int first and > 0 ? first : attribute.Named("HasAuthority") is true ? 1 : 0,
             DispatchClass: attribute.Named("GenericDispatch") is true ? DispatchClassOf(store) : null);
-        return StoreTables.AddTo(model, SliceProperties(state, store, compilation), compilation, problems);
+        return StoreTables.AddTo(model, StoreSymbols.SlicesOf(state, store, compilation), compilation, problems);
     }
 
     private static string DispatchClassOf(INamedTypeSymbol store) =>
@@ -164,7 +164,7 @@ internal static class StoreExtractor
 
     private static List<SliceModel> Slices(ITypeSymbol state, INamedTypeSymbol store, Compilation compilation, IdentityExtractor identity)
     {
-        return SliceProperties(state, store, compilation).OrderBy(s => s.Name, StringComparer.Ordinal).Select(property => new SliceModel(
+        return StoreSymbols.SlicesOf(state, store, compilation).OrderBy(s => s.Name, StringComparer.Ordinal).Select(property => new SliceModel(
             property.Name,
             TypeNames.Escape(property.Name),
             TypeNames.Fact(property.Type),
@@ -174,38 +174,11 @@ internal static class StoreExtractor
             identity.Check(property.Type))).ToList();
     }
 
-    /// <summary>The properties of a state that can be its slices.</summary>
-    public static List<IPropertySymbol> SliceProperties(ITypeSymbol state, INamedTypeSymbol store, Compilation compilation)
-    {
-        var slices = new List<IPropertySymbol>();
-        for (var part = state; part is { SpecialType: SpecialType.None }; part = part.BaseType)
-        {
-            foreach (var property in part.GetMembers().OfType<IPropertySymbol>())
-            {
-                if (property is not { IsStatic: false, IsIndexer: false, DeclaredAccessibility: Accessibility.Public, GetMethod: { } get, SetMethod: { } set }
-                    || property.Name.Length == 0
-                    || property.ReturnsByRef || property.ReturnsByRefReadonly
-                    || property.Type.TypeKind == TypeKind.Error
-                    || !compilation.IsSymbolAccessibleWithin(get, store)
-                    || !compilation.IsSymbolAccessibleWithin(set, store)
-                    || slices.Any(s => s.Name == property.Name)) continue;
-                slices.Add(property);
-            }
-        }
-
-        return slices;
-    }
-
     private static List<PartModel> Composition(ITypeSymbol state, INamedTypeSymbol store, Compilation compilation, out bool canCompose)
     {
         canCompose = false;
         if (state is not INamedTypeSymbol { IsRecord: true, IsAbstract: false } record || InitialStates.HasRequiredMember(record)) return [];
-        var constructor = record.InstanceConstructors
-            .Where(c => compilation.IsSymbolAccessibleWithin(c, store) && c.Parameters.Length > 0)
-            .Where(c => c.Parameters.Length != 1 || !SymbolEqualityComparer.Default.Equals(c.Parameters[0].Type, record))
-            .OrderByDescending(c => c.DeclaringSyntaxReferences.Any(r => r.GetSyntax() is RecordDeclarationSyntax))
-            .ThenByDescending(c => c.Parameters.Length)
-            .FirstOrDefault();
+        var constructor = StoreSymbols.ComposerOf(record, store, compilation);
         canCompose = constructor is not null && constructor.Parameters.All(p => p.Name.Length > 0);
         return (constructor?.Parameters ?? [])
             .Select(p => new PartModel(p.Name, TypeNames.Escape(p.Name), InitialOf(p), IsOwn(p.Type), p.HasExplicitDefaultValue))

@@ -61,25 +61,6 @@ internal static class TypeNames
         return type.ContainingNamespace is { IsGlobalNamespace: false } space ? space.ToDisplayString(PlainNamespace) + "." + type.MetadataName : type.MetadataName;
     }
 
-    public static bool Is(this ITypeSymbol? type, string space, string metadataName) =>
-        type is INamedTypeSymbol { ContainingType: null } named
-        && named.MetadataName == metadataName
-        && Is(named.ContainingNamespace, space);
-
-    // Asked of every attribute and every type: no text is made of it.
-    private static bool Is(INamespaceSymbol symbol, string space)
-    {
-        var end = space.Length;
-        for (var part = symbol; !part.IsGlobalNamespace; part = part.ContainingNamespace)
-        {
-            if (end < space.Length && (end == 0 || space[--end] != '.')) return false;
-            end -= part.Name.Length;
-            if (end < 0 || string.CompareOrdinal(space, end, part.Name, 0, part.Name.Length) != 0) return false;
-        }
-
-        return end == 0;
-    }
-
     private static readonly SymbolDisplayFormat PlainNamespace =
         new(typeQualificationStyle: SymbolDisplayTypeQualificationStyle.NameAndContainingTypesAndNamespaces);
 
@@ -130,15 +111,8 @@ internal static class TypeNames
     public static AssemblyFact Assembly(ITypeSymbol type)
     {
         var name = (type as IArrayTypeSymbol)?.ElementType.ContainingAssembly?.Name ?? type.ContainingAssembly?.Name ?? "";
-        return new AssemblyFact(name, IsPlatform(name));
+        return new AssemblyFact(name, Namespaces.IsPlatformAssembly(name));
     }
-
-    /// <summary>Whether an assembly of that name is the platform's: the same contract on every version.</summary>
-    public static bool IsPlatform(string assembly) =>
-        assembly.Length == 0
-        || assembly == "System" || assembly.StartsWith("System.", StringComparison.Ordinal)
-        || assembly.StartsWith("Microsoft.", StringComparison.Ordinal)
-        || assembly is "mscorlib" or "netstandard";
 
     /// <summary>Whether the runtime or the library of CRDTs declares the symbol.</summary>
     public static bool IsOfScuttlegen(ISymbol symbol) => IsOfScuttlegen(symbol.ContainingAssembly?.Name);

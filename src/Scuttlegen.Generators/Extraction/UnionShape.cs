@@ -31,7 +31,7 @@ internal sealed class UnionShape
     {
         if (type.TypeKind is not (TypeKind.Class or TypeKind.Interface) || type.IsStatic) return null;
         var attribute = Attributes.Find(type, Attributes.Union);
-        if (attribute is null && !(type.IsAbstract && IsClosed(type) && NestedCases(type).Count > 0)) return null;
+        if (attribute is null && !(type.IsAbstract && Unions.IsClosed(type) && Unions.NestedCases(type).Count > 0)) return null;
         var shape = new UnionShape(type, within, compilation);
         shape.Fault = shape.FindCases(attribute);
         return shape;
@@ -78,14 +78,14 @@ internal sealed class UnionShape
                 $"name the cases where it is declared, [GossipUnion(typeof({_union.Name}.…), …)]");
         }
 
-        if (!IsClosed(_union))
+        if (!Unions.IsClosed(_union))
         {
             return new Fault(
                 "its constructors let any type derive from it, so it has no fixed list of cases",
                 $"make its constructors private and nest sealed cases in it, or {Name}");
         }
 
-        var cases = NestedCases(_union);
+        var cases = Unions.NestedCases(_union);
         if (cases.Count == 0) return new Fault("no type that is nested in it derives from it, so it has no cases", $"nest sealed cases in it, or {Name}");
         foreach (var type in cases)
         {
@@ -102,7 +102,7 @@ internal sealed class UnionShape
     private Fault? JudgeCase(INamedTypeSymbol type)
     {
         if (type.IsAbstract) return Of(type, "is abstract", "name the types that derive from it instead");
-        if (!type.IsSealed) return Of(type, "is not sealed, so a value may be more than it", $"declare '{type.Name}' sealed");
+        if (!type.IsSealed) return Of(type, "is not sealed, so members of a derived class would not be sent", $"declare '{type.Name}' sealed");
         if (type.IsFileLocal || !_compilation.IsSymbolAccessibleWithin(type, _within))
             return Of(type, "cannot be reached by generated code", $"make '{type.Name}' internal or public");
         return null;
@@ -117,47 +117,7 @@ internal sealed class UnionShape
     private static Fault Of(INamedTypeSymbol type, string reason, string wayOut) => new($"its case '{type.Name}' {reason}", wayOut);
 
     private bool DerivesFromUnion(INamedTypeSymbol type) =>
-        _union.TypeKind == TypeKind.Interface ? type.AllInterfaces.Contains(_union, SymbolEqualityComparer.Default) : Derives(type, _union);
-
-    private static bool Derives(INamedTypeSymbol type, INamedTypeSymbol union)
-    {
-        for (var part = type.BaseType; part is not null; part = part.BaseType)
-        {
-            if (SymbolEqualityComparer.Default.Equals(part.OriginalDefinition, union.OriginalDefinition)) return true;
-        }
-
-        return false;
-    }
-
-    /// <summary>The types of this declaration that may be cases, whether or not they make a valid union.</summary>
-    public static IEnumerable<INamedTypeSymbol> PossibleCases(INamedTypeSymbol type)
-    {
-        var attribute = Attributes.Find(type, Attributes.Union);
-        if (attribute is null && !(type.IsAbstract && type.TypeKind == TypeKind.Class)) return [];
-        var named = attribute?.ConstructorArguments is [{ Kind: TypedConstantKind.Array, IsNull: false } list] ? list.Values.Select(value => value.Value).OfType<INamedTypeSymbol>() : [];
-        return named.Concat(NestedCases(type));
-    }
-
-    private static bool IsClosed(INamedTypeSymbol type) =>
-        type.TypeKind == TypeKind.Class
-        && type.InstanceConstructors.All(c => c.DeclaredAccessibility == Accessibility.Private || (c.Parameters.Length == 1 && SymbolEqualityComparer.Default.Equals(c.Parameters[0].Type, type)));
-
-    private static List<INamedTypeSymbol> NestedCases(INamedTypeSymbol union)
-    {
-        var cases = new List<INamedTypeSymbol>();
-        Collect(union);
-        var isSource = union.DeclaringSyntaxReferences.Length > 0;
-        return [.. cases.OrderBy(c => isSource ? c.DeclaringSyntaxReferences[0].Span.Start : c.MetadataToken)];
-
-        void Collect(INamedTypeSymbol type)
-        {
-            foreach (var nested in type.GetTypeMembers())
-            {
-                if (Derives(nested, union)) cases.Add(nested);
-                Collect(nested);
-            }
-        }
-    }
+        _union.TypeKind == TypeKind.Interface ? type.AllInterfaces.Contains(_union, SymbolEqualityComparer.Default) : type.DerivesFrom(_union);
 
     // Which of the union's declarations a case stands in; those of another assembly have but one order.
     private SyntaxNode? PartOf(INamedTypeSymbol type)

@@ -79,7 +79,7 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type, SourceView view)
 
     private bool IsHidden(ISymbol symbol)
     {
-        for (var part = type; part is not null && !SymbolEqualityComparer.Default.Equals(part, symbol.ContainingType); part = part.BaseType)
+        foreach (var part in type.WithBases().TakeWhile(one => !SymbolEqualityComparer.Default.Equals(one, symbol.ContainingType)))
         {
             if (part.GetMembers(symbol.Name).Length > 0) return true;
         }

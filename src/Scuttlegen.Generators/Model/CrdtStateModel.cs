@@ -7,9 +7,7 @@ namespace Scuttlegen.Generators.Model;
 internal sealed record CrdtStateModel(
     DeclarationModel Declaration, string Name, string Type, string Code, EquatableArray<CrdtMemberModel> Members)
 {
-    public const string DeltaName = "Delta";
-
-    public string Delta => Type + "." + DeltaName;
+    public string Delta => Type + "." + CrdtTypes.DeltaName;
 }
 
 /// <summary>A member of a <c>[CrdtState]</c>.</summary>

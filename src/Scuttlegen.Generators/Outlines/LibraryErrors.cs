@@ -29,7 +29,7 @@ internal static class LibraryErrors
     }
 
     public static EquatableArray<Omission> Of(ITypeSymbol state, INamedTypeSymbol store, Compilation compilation) => new(
-        from type in StoreExtractor.SliceProperties(state, store, compilation).Select(static slice => slice.Type).Append(state)
+        from type in StoreSymbols.SlicesOf(state, store, compilation).Select(static slice => slice.Type).Append(state)
         where type.ContainingAssembly is { } assembly && !SymbolEqualityComparer.Default.Equals(assembly, compilation.Assembly)
         let key = Key + TypeNames.InCode(type)
         from attribute in type.ContainingAssembly.GetAttributes()

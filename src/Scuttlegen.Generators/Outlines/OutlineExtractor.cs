@@ -50,7 +50,7 @@ internal static class OutlineExtractor
         var taken = state.GetMembers().Where(CrdtStateExtractor.IsGenerated).Concat(state.TypeParameters).Append(state)
             .Select(static symbol => symbol.Name)
             .ToEquatableArray();
-        if (taken.Contains(CrdtStateModel.DeltaName)) return null;
+        if (taken.Contains(CrdtTypes.DeltaName)) return null;
 
         var members = CrdtStateExtractor.OutlineMembers(state, compilation, out var refused);
         return new CrdtOutline(TypeNames.Declaration(state), TypeNames.InCode(state), members)

@@ -25,7 +25,7 @@ internal static class TypeOutlineEmitter
     public static string Emit(CrdtOutline state)
     {
         var self = state.Type;
-        var delta = $"{self}.{CrdtStateModel.DeltaName}";
+        var delta = $"{self}.{CrdtTypes.DeltaName}";
         var refusal = Reasons.Throw(state.Reason);
         var contract = $"{Crdt}.IDeltaCrdt<{self}, {delta}>";
         var access = state.Members.All(static member => member.Accessibility == "public") ? "public" : "internal";
@@ -36,7 +36,7 @@ internal static class TypeOutlineEmitter
         EmitMember(writer, contract, self, $"MergeDelta({delta} delta) => {refusal}", state.TakenNames.Contains("MergeDelta"));
         if (!state.TakenNames.Contains("With")) writer.Line($"{access} {Crdt}.Mutation<{self}, {delta}> With({changes}) => {refusal}");
 
-        writer.Open($"public sealed record {CrdtStateModel.DeltaName} : {Crdt}.ICrdt<{delta}>, {CrdtStateEmitter.CodecOf(delta)}");
+        writer.Open($"public sealed record {CrdtTypes.DeltaName} : {Crdt}.ICrdt<{delta}>, {CrdtStateEmitter.CodecOf(delta)}");
         foreach (var member in state.Members) writer.Line($"{member.Accessibility} {member.Delta} {member.Access} {{ get; init; }}");
         EmitCrdt(writer, delta, state.Members.Select(static member => member.Name), refusal);
         return Boilerplate.End(writer.Close(), state.Declaration);

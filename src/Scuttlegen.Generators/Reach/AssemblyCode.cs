@@ -40,7 +40,7 @@ internal static class AssemblyCode
         var parts = compilation.SyntaxTrees.Select(tree => Files.GetValue(tree, file => HashOf(file, cancellationToken))).ToList();
         foreach (var assembly in compilation.SourceModule.ReferencedAssemblySymbols)
         {
-            if (!TypeNames.IsPlatform(assembly.Name)) parts.Add(Describe(assembly));
+            if (!Namespaces.IsPlatformAssembly(assembly.Name)) parts.Add(Describe(assembly));
         }
 
         parts.Sort(StringComparer.Ordinal);

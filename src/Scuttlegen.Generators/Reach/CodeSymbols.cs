@@ -36,7 +36,8 @@ internal sealed class CodeSymbols(Compilation compilation)
         if (_outside.TryGetValue(symbol, out var known)) return known;
         var parts = new List<string>();
         if (symbol.GetDocumentationCommentId() is { } id) parts.Add("calls " + id);
-        if (symbol.ContainingAssembly is { } assembly && !TypeNames.IsPlatform(assembly.Name)) parts.Add(AssemblyCode.Describe(assembly));
+        if (symbol.ContainingAssembly is { } assembly && !Namespaces.IsPlatformAssembly(assembly.Name))
+            parts.Add(AssemblyCode.Describe(assembly));
         return _outside[symbol] = [.. parts];
     }
 

@@ -14,7 +14,7 @@ internal static class ConditionalCalls
     /// <summary>Whether the compiler leaves out all calls of the method in that file. What the platform asserts changes no state.</summary>
     public static bool AreLeftOut(IMethodSymbol method, SyntaxTree tree)
     {
-        if (TypeNames.IsPlatform(method.ContainingAssembly?.Name ?? "")) return false;
+        if (Namespaces.IsPlatformAssembly(method.ContainingAssembly?.Name ?? "")) return false;
         var symbols = method.GetAttributes()
             .Where(attribute => attribute.AttributeClass is { } type && type.Is("System.Diagnostics", "ConditionalAttribute"))
             .Select(attribute => attribute.ConstructorArguments.FirstOrDefault().Value as string)

@@ -25,7 +25,7 @@ internal static class ImplicitUse
         IPropertySymbol { IsIndexer: true } => true,
 
         // Only what keeps a value: a computed property counts where it is named.
-        IPropertySymbol property => KeepsValue(property, type) || Patterns.Contains(member.Name),
+        IPropertySymbol property => AutoProperties.HasField(property) || Patterns.Contains(member.Name),
         IFieldSymbol { AssociatedSymbol: null } => true,
         _ => Patterns.Contains(member.Name),
     };
@@ -67,19 +67,9 @@ internal static class ImplicitUse
     private static bool IsText(ITypeSymbol? type) =>
         type?.SpecialType == SpecialType.System_String || type.Is("System.Text", "StringBuilder");
 
-    private static bool KeepsValue(IPropertySymbol property, INamedTypeSymbol type) =>
-        type.GetMembers().OfType<IFieldSymbol>().Any(field => SymbolEqualityComparer.Default.Equals(field.AssociatedSymbol, property));
-
     private static IEnumerable<ISymbol?> OfDeconstruction(DeconstructionInfo info) =>
         info.Nested.SelectMany(OfDeconstruction).Append(info.Method).Append(info.Conversion?.MethodSymbol);
 
-    private static bool IsKindOf(INamedTypeSymbol type, INamedTypeSymbol other)
-    {
-        for (var part = type.BaseType; part is not null; part = part.BaseType)
-        {
-            if (SymbolEqualityComparer.Default.Equals(part.OriginalDefinition, other)) return true;
-        }
-
-        return type.AllInterfaces.Any(contract => SymbolEqualityComparer.Default.Equals(contract.OriginalDefinition, other));
-    }
+    private static bool IsKindOf(INamedTypeSymbol type, INamedTypeSymbol other) => type.BaseType.WithBases().Concat(type.AllInterfaces)
+        .Any(parent => SymbolEqualityComparer.Default.Equals(parent.OriginalDefinition, other));
 }

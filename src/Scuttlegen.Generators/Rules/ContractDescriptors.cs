@@ -41,14 +41,14 @@ internal static class ContractDescriptors
     public static readonly DiagnosticDescriptor MalformedContract = Create(
         RuleIds.MalformedContract, DiagnosticSeverity.Error,
         "Unreadable contract file",
-        "This cannot be read as part of the wire contract: {0}",
+        "This line of the wire contract cannot be read: {0}",
         "The build cannot check a kind whose line it cannot read.");
 
     public static readonly DiagnosticDescriptor RenamedStore = Create(
         RuleIds.RenamedStore, DiagnosticSeverity.Error,
         "Released store was renamed",
-        "The store \"{0}\" was released, and no store has that name any more, so its logs and its deployed peers would be those of another "
-        + "store: keep the name with [GossipStore(typeof(…), Name = {1})], or, if no log of it is needed, remove this line",
+        "The store \"{0}\" was released, and no store has that name any more, so its logs and its deployed peers would "
+        + "not be found: keep the name with [GossipStore(typeof(…), Name = {1})], or, if no log of it is needed, remove this line",
         "The id of a store is made from its name. Without a Name in the attribute, that is the name of the class.");
 
     public static readonly DiagnosticDescriptor SwitchedOff = Create(

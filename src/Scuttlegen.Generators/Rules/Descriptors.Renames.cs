@@ -23,7 +23,7 @@ internal static partial class Descriptors
     public static readonly DiagnosticDescriptor SharedKind = Warning(
         RuleIds.SharedKind, Wire,
         "Two actions of a project have the same kind",
-        "'{0}' and '{1}' share the kind \"{2}\", and its line in the wire contract is that of '{1}': "
+        "'{0}' and '{1}' share the kind \"{2}\", but the wire contract describes only '{1}': "
         + "give '{0}' a kind of its own with [GossipAction(\"{3}\")], or, if logs hold both already, suppress this finding and keep the layout of '{0}' yourself",
         "Actions of different stores may have one kind. "
         + "The wire contract holds one line for each kind, so it can watch over only one of two layouts.");

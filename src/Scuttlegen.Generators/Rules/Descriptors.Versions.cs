@@ -15,7 +15,7 @@ internal static partial class Descriptors
     public static readonly DiagnosticDescriptor NotYetBegun = Warning(
         RuleIds.NotYetBegun, Usage,
         "Rule begins with a version that the store has not reached",
-        "'{0}' begins with version {1}, but '{2}' writes version {3}, so what this build writes does not follow it: "
+        "'{0}' begins with version {1}, but '{2}' writes version {3}, so it does not apply to this build's updates: "
         + "write [GossipStore(…, Version = {1})]",
         "A method with Since serves what that version of the application and later ones write. "
         + "The store says with Version which one it is.");

@@ -42,7 +42,7 @@ internal static partial class Descriptors
     public static readonly DiagnosticDescriptor ReducerWithoutStore = Warning(
         RuleIds.ReducerWithoutStore, Usage,
         "Reducer belongs to no store",
-        "'{0}' reduces '{1}', which is neither the state of a store in this project nor the type of one of its settable public properties: it never runs; declare it in the project of its store",
+        "'{0}' never runs, because no store in this project has '{1}' as its state, or as a settable public property of that; declare it in the project of its store",
         "Reducers are matched with stores by the type of their state.");
 
     public static readonly DiagnosticDescriptor AmbiguousSlice = Error(
@@ -54,7 +54,7 @@ internal static partial class Descriptors
     public static readonly DiagnosticDescriptor UnclaimedReducer = Error(
         RuleIds.UnclaimedReducer, Usage,
         "Reducer of a platform type fits several states",
-        "'{0}' reduces '{1}', a type of the platform, and the states {2} would all take it: choose with [Reducer(Slice = …)], or give the value a type of its own",
+        "'{0}' would run for each of the states {2}, because they all hold the .NET type '{1}': choose with [Reducer(Slice = …)], or give the value a type of its own",
         "A property of type int or string does not say whose it is. A reducer written for one state would silently reduce every state with such a property.");
 
     public static readonly DiagnosticDescriptor UnknownSlice = Error(
@@ -102,13 +102,13 @@ internal static partial class Descriptors
     public static readonly DiagnosticDescriptor MisplacedLocalSlice = Warning(
         RuleIds.MisplacedLocalSlice, Usage,
         "Invalid local slice",
-        "'{0}' is marked [LocalSlice], but is no settable public property of a store's root state, so the mark has no effect: move it there",
+        "[LocalSlice] has no effect on '{0}', which is not a settable public property of a store's root state: move it there",
         "A local slice is a public property of the root state that 'with' can replace.");
 
     public static readonly DiagnosticDescriptor MemberIsGenerated = Error(
         RuleIds.MemberIsGenerated, Usage,
         "Member collides with a generated one",
-        "'{0}' is generated into '{1}', which declares a member of that name and signature itself: {2}",
+        "'{1}' declares '{0}', which the generator writes too: {2}",
         "Stores get OpenAsync, and Dispatch and DispatchAsync for each action; actions get the members of IGossipAction; CRDT states get Empty, Merge, MergeDelta, IsSubsumedBy, With and Delta. A member of one's own must differ in name or parameters.");
 
     public static readonly DiagnosticDescriptor UnsupportedMember = Error(

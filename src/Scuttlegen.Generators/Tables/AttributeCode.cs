@@ -26,7 +26,7 @@ internal static class AttributeCode
     };
 
     /// <summary>The <c>[AttributeUsage]</c> that holds for an attribute's class.</summary>
-    public static AttributeData? UsageOf(INamedTypeSymbol type) => RowShape.WithBases(type)
+    public static AttributeData? UsageOf(INamedTypeSymbol type) => type.WithBases()
         .SelectMany(static part => part.GetAttributes())
         .FirstOrDefault(static usage => usage.AttributeClass.Is("System", "AttributeUsageAttribute"));
 

@@ -20,7 +20,7 @@ internal static class ExtensionNames
 
     /// <summary>Whether the table has a method of that name, which the compiler prefers to an extension method.</summary>
     public static bool IsHidden(DeclaredIndex index) =>
-        index.Attribute.AttributeClass!.ContainingNamespace.GetTypeMembers("Table", arity: 2).SelectMany(RowShape.WithBases)
+        index.Attribute.AttributeClass!.ContainingNamespace.GetTypeMembers("Table", arity: 2).SelectMany(BaseTypes.WithBases)
             .SelectMany(type => type.GetMembers(index.Name))
             .Any(static member => member is IMethodSymbol { IsStatic: false, DeclaredAccessibility: Accessibility.Public });
 

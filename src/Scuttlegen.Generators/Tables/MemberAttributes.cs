@@ -25,7 +25,7 @@ internal static class MemberAttributes
     public static List<MemberAttribute> Of(INamedTypeSymbol row, ShapeMember member)
     {
         var own = Direct(member).ToList();
-        var inherited = RowShape.WithBases(row).SelectMany(type => type.GetMembers(member.Symbol.Name)
+        var inherited = row.WithBases().SelectMany(type => type.GetMembers(member.Symbol.Name)
             .Concat(ParametersOf(type, member)).SelectMany(static symbol => symbol.GetAttributes()).Select(data => (type, data)));
         var all = WithoutOverruled(own);
         foreach (var (type, data) in inherited.Where(static found => IsFollowed(found.data)))
@@ -59,7 +59,7 @@ internal static class MemberAttributes
 
     /// <summary>The attributes of a member, after those of the parameters that pass it on to a base record.</summary>
     private static IEnumerable<(INamedTypeSymbol Owner, AttributeData Data)> Direct(ShapeMember member) =>
-        RowShape.WithBases(member.Parameter?.ContainingType)
+        BaseTypes.WithBases(member.Parameter?.ContainingType)
             .TakeWhile(type => !SymbolEqualityComparer.Default.Equals(type, member.Symbol.ContainingType))
             .SelectMany(type => ParametersOf(type, member).SelectMany(static symbol => symbol.GetAttributes()).Select(data => (type, data)))
             .Concat(Attributes.OfMember(member.Symbol).Select(data => (type: member.Symbol.ContainingType, data)))

@@ -31,7 +31,7 @@ internal static class MisplacedRules
     }
 
     private static IEnumerable<(ISymbol Owner, AttributeData Rule)> RulesIn(ITypeSymbol type) =>
-        from part in RowShape.WithBases(type)
+        from part in type.WithBases()
         from owner in part.InstanceConstructors.SelectMany(static constructor => constructor.Parameters)
             .Concat<ISymbol>(part.GetMembers().OfType<IFieldSymbol>())
         from rule in owner.GetAttributes()

@@ -153,7 +153,7 @@ internal sealed class RowExtractor
         ScalarType { Layout: "datetime" or "float16" or "float32" or "float64" or "complex" } => null,
         ScalarType or EnumType or TextType => "x == y",
         NullableType nullable => FindComparison(nullable.Inner, type) is "x == y" and var simple ? simple : null,
-        _ => TableTypes.IsTable(type) || (TypeNames.IsOfScuttlegen(type) && CrdtInterfaces.IsCrdt(type)) ? "x.Equals(y)" : null,
+        _ => TableTypes.IsTable(type) || (TypeNames.IsOfScuttlegen(type) && CrdtTypes.MergesWithItself(type)) ? "x.Equals(y)" : null,
     };
 
     private string? FindInitialValue(MemberModel model, ShapeMember member, Action<string> report)
@@ -161,7 +161,7 @@ internal sealed class RowExtractor
         // Such a default creates an instance from the other members.
         var isConstant = model.Missing?.Code.StartsWith("new ", StringComparison.Ordinal) == false;
         if (isConstant) return model.Missing!.Code;
-        if (InitialStates.FindStatic(member.Type, _row, _compilation) is { Name: "Empty" }) return TypeNames.InCode(member.Type) + ".Empty";
+        if (StoreSymbols.InitialOf(member.Type, _row, _compilation) is { Name: "Empty" }) return TypeNames.InCode(member.Type) + ".Empty";
         report("make it nullable, or set AllowInitialValue = true");
         return null;
     }

@@ -63,11 +63,6 @@ internal sealed class RowShape
             ? missed.Data
             : null;
 
-    public static IEnumerable<INamedTypeSymbol> WithBases(ITypeSymbol? type)
-    {
-        for (var part = type as INamedTypeSymbol; part is not null; part = part.BaseType) yield return part;
-    }
-
     /// <summary>Whether creating a value runs code of the application, which may refuse data that an earlier build has stored.</summary>
     public static bool RunsCodeWhenRead(ITypeSymbol type, Compilation compilation)
     {
@@ -103,7 +98,7 @@ internal sealed class RowShape
     {
         if (type is IArrayTypeSymbol array) return HoldsMergedData(array.ElementType, seen, isInCodec);
         if (type is not INamedTypeSymbol named) return false;
-        if (CrdtInterfaces.Merges(type) || TableTypes.IsTable(type)) return true;
+        if (CrdtTypes.Merges(type) || TableTypes.IsTable(type)) return true;
         if (named.TypeArguments.Any(argument => HoldsMergedData(argument, seen, isInCodec))) return true;
         if (TypeNames.Assembly(type).IsPlatform || TypeNames.IsOfScuttlegen(type)) return false;
         if (seen.Contains(type.OriginalDefinition, SymbolEqualityComparer.Default)) return false;
@@ -114,7 +109,7 @@ internal sealed class RowShape
             || Attributes.FindKind(named) is not null || named.IsAbstract;
         var shape = isInCodec ? new(named, Row, _compilation) : ObjectShape.Of(named, Row, _compilation, AllMembers.IsSetOn(Row));
         return shape.Members.Select(static member => member.Type)
-            .Concat(UnionShape.PossibleCases(named))
+            .Concat(Unions.PossibleCases(named))
             .Any(part => HoldsMergedData(part, seen, isInCodec));
     }
 }

@@ -15,7 +15,7 @@ internal static class SkippedCode
     {
         var editable = shape.Members.Where((member, position) => member.Parameter is not null && shape.IsEditable(position)).ToList();
         var constructor = editable.FirstOrDefault()?.Parameter!.ContainingSymbol;
-        foreach (var symbol in RowShape.WithBases(row).SelectMany(static type => type.GetMembers()).Where(static part => !part.IsStatic))
+        foreach (var symbol in row.WithBases().SelectMany(static type => type.GetMembers()).Where(static part => !part.IsStatic))
         {
             foreach (var code in symbol.DeclaringSyntaxReferences.Select(static reference => reference.GetSyntax()))
             {

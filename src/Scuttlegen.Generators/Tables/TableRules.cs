@@ -113,7 +113,7 @@ internal sealed class TableRules
             from position in Enumerable.Range(0, _shape.Members.Count)
             let member = _shape.Members[position]
             from property in _shape.Form?.GetMembers(member.Symbol.Name) ?? []
-            let copied = property.GetAttributes().SelectMany(static attribute => RowShape.WithBases(attribute.AttributeClass))
+            let copied = property.GetAttributes().SelectMany(static attribute => attribute.AttributeClass.WithBases())
             from rule in ValidationRules.Former(_shape.Row, member)
             where rule.IsMet != "true" && !copied.Any(type => type.Name == rule.Name + "Attribute")
             select new RowCorrection(position, member, rule.Text);

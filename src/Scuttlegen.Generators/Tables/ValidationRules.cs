@@ -60,7 +60,7 @@ internal static class ValidationRules
     {
         foreach (var type in types.Where(static type => !TypeNames.Assembly(type).IsPlatform))
         {
-            var members = RowShape.WithBases(type).SelectMany(static part => part.GetMembers()).OfType<IPropertySymbol>()
+            var members = type.WithBases().SelectMany(static part => part.GetMembers()).OfType<IPropertySymbol>()
                 .Where(property => property.SetMethod is null || !TableTypes.IsRow(type));
             foreach (var symbol in members.Append<ISymbol>(type))
             {

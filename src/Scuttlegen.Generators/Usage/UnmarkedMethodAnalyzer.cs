@@ -39,7 +39,7 @@ public sealed class UnmarkedMethodAnalyzer : DiagnosticAnalyzer
 
     // An attribute of another library, such as Fluxor's, may also be the reason why the method is called.
     private static bool HasRole(AttributeData data) => data.AttributeClass is not { } type
-        || type.Name is "ReducerAttribute" or "GuardAttribute" or "ObsoleteAttribute"
+        || type.Name is Attributes.Reducer or Attributes.Guard or "ObsoleteAttribute"
         || !TypeNames.Assembly(type).IsPlatform;
 
     private static string? MissingAttributeOf(IMethodSymbol method)

@@ -57,7 +57,7 @@ internal sealed class HeldValues(Compilation compilation)
         if (!_open.Add(named.OriginalDefinition)) return;
         Visit(named.BaseType);
         foreach (var member in named.GetMembers().Where(IsData)) Visit(DataMembers.TypeOf(member));
-        foreach (var @case in UnionShape.PossibleCases(named)) Visit(@case);
+        foreach (var @case in Unions.PossibleCases(named)) Visit(@case);
         _open.Remove(named.OriginalDefinition);
     }
 

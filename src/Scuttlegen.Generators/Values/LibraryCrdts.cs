@@ -47,7 +47,7 @@ internal static class LibraryCrdts
 
     /// <summary>The referenced assemblies that use the library.</summary>
     public static IEnumerable<IAssemblySymbol> UsersIn(Compilation compilation) => compilation.SourceModule.ReferencedAssemblySymbols
-        .Where(static assembly => !TypeNames.IsPlatform(assembly.Name))
+        .Where(static assembly => !Namespaces.IsPlatformAssembly(assembly.Name))
         .Where(static assembly => assembly.Modules.First().ReferencedAssemblies.Any(static reference => reference.Name == Library));
 
     public static bool Declares(ISymbol symbol) => symbol.ContainingAssembly?.Name == Library;

@@ -25,11 +25,11 @@ internal static class MapValues
     private static string AdviceFor(string key, ITypeSymbol value)
     {
         var name = TypeNames.Short(value);
-        if (!CrdtInterfaces.Merges(value)) return $"LWWMap<{key}, {name}>, in which the last write of a key wins";
+        if (!CrdtTypes.Merges(value)) return $"LWWMap<{key}, {name}>, in which the last write of a key wins";
 
         var dictionary = $"ImmutableDictionary<{key}, {name}> in a record without [CrdtState]";
         if (MapFor(key, value) is { } map) return map;
-        var members = CrdtInterfaces.IsState(value) ? value.GetMembers().OfType<IPropertySymbol>() : [];
+        var members = CrdtTypes.IsState(value) ? value.GetMembers().OfType<IPropertySymbol>() : [];
         var maps = members.Select(member => MapFor(key, member.Type) is { } own ? $"{own} {member.Name}" : null).OfType<string>().ToList();
         return maps.Count == 0 ? dictionary : $"one map for each member, such as '{maps[0]}', or {dictionary}";
     }

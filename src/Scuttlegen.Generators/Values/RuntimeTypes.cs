@@ -53,7 +53,7 @@ internal static class RuntimeTypes
 
     /// <summary>Whether the type has no type parameter in it, and no name that the compiler cannot find.</summary>
     public static bool IsKnown(ITypeSymbol type) =>
-        PartsOf(type).All(static part => part.TypeKind is not (TypeKind.TypeParameter or TypeKind.Error) || CrdtInterfaces.IsDelta(part));
+        PartsOf(type).All(static part => part.TypeKind is not (TypeKind.TypeParameter or TypeKind.Error) || CrdtTypes.IsDelta(part));
 
     /// <summary>The type, and all types that its name is made of.</summary>
     public static IEnumerable<ITypeSymbol> PartsOf(ITypeSymbol? type) => type switch

@@ -13,6 +13,8 @@ public sealed class DraftTests
     [InlineData("Cards", true, "Ann 6,4 0; Bob 3 5; deck 2; top 5; turn 0")]
     [InlineData("Shop", false, "tea 3; 1 Ann tea 2 True; waiting 0")]
     [InlineData("Shop", true, "tea 3; 1 Ann tea 2 True; waiting 0")]
+    [InlineData("Board", false, "todo 0: write more 0; done 3: read 1; 2 1 1")]
+    [InlineData("Board", true, "todo 0: write more 0; done 3: read 1; 2 1 1")]
     public async Task A_draft_becomes_clean_in_either_order(string name, bool fromBottom, string output)
     {
         var draft = Open(Path.Combine(AppContext.BaseDirectory, "CodeFixes", "Drafts", name + ".cs"));
@@ -20,6 +22,11 @@ public sealed class DraftTests
         await draft.AcceptEveryFixAsync(fromBottom);
         await draft.AssertCleanAsync();
         Assert.Equal(output, await draft.RunDraftAsync());
+
+        var source = await draft.ReadAsync(Application.DraftFile);
+        var reducers = source[source.IndexOf("[Reducer]", StringComparison.Ordinal)..];
+        Assert.DoesNotContain(reducers.Split('\n'), static line => line.Length > 120);
+        Assert.DoesNotMatch(@"FindIndex(\(.*\));\s+var .*\1", reducers);
     }
 
     [Theory, Slow]

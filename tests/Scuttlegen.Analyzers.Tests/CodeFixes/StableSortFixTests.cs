@@ -9,7 +9,10 @@ public sealed class StableSortFixTests
     [Theory]
     [InlineData(
         "var list = new List<Item>(items);\n        // By rank.\n        {|SCUT1009:list.Sort((a, b) => a.Rank.CompareTo(b.Rank))|}; // up",
-        "var list = new List<Item>(items);\n        // By rank.\n        list = list.OrderBy(item => item, Comparer<Item>.Create((a, b) => a.Rank.CompareTo(b.Rank))).ToList(); // up")]
+        "var list = new List<Item>(items);\n        // By rank.\n        list = list.OrderBy(a => a.Rank).ToList(); // up")]
+    [InlineData(
+        "var list = items.ToList();\n        {|SCUT1009:list.Sort((a, b) => b.Rank.CompareTo(a.Rank))|};",
+        "var list = items.ToList();\n        list = list.OrderByDescending(a => a.Rank).ToList();")]
     [InlineData(
         "var list = items.ToList();\n        {|SCUT1009:list.Sort(ByRank)|};",
         "var list = items.ToList();\n        list = list.OrderBy(item => item, ByRank).ToList();")]

@@ -43,7 +43,7 @@ public sealed class TypeFixTests
     [InlineData("public sealed record State\n{\n    public int[] {|SCUT4002:Items|} { get; init; } // all\n}", "public sealed record State\n{\n    public ImmutableArray<int> Items { get; init; } = []; // all\n}")]
     [InlineData(
         "public sealed record State\n{\n    public HashSet<string> {|SCUT4002:Items|} { get; init; } = [];\n    public Dictionary<string, List<int>> {|SCUT4002:Map|} { get; init; } = new();\n}",
-        "public sealed record State\n{\n    public ImmutableSortedSet<string> Items { get; init; } = ImmutableSortedSet<string>.Empty.WithComparer(StringComparer.Ordinal);\n    public ImmutableSortedDictionary<string, ImmutableList<int>> Map { get; init; } = ImmutableSortedDictionary<string, ImmutableList<int>>.Empty.WithComparers(StringComparer.Ordinal);\n}")]
+        "public sealed record State\n{\n    public ImmutableSortedSet<string> Items { get; init; } =\n        ImmutableSortedSet<string>.Empty.WithComparer(StringComparer.Ordinal);\n    public ImmutableSortedDictionary<string, ImmutableList<int>> Map { get; init; } =\n        ImmutableSortedDictionary<string, ImmutableList<int>>.Empty.WithComparers(StringComparer.Ordinal);\n}")]
     [InlineData("public sealed record State\n{\n    public string {|SCUT4002:Text|} { get; set; } = \"\";\n}", "public sealed record State\n{\n    public string Text { get; init; } = \"\";\n}")]
     [InlineData("public sealed class State\n{\n    /* a */ public int {|SCUT4002:Number|};\n    // b\n    internal List<int> {|SCUT4002:Items|} = new();\n}", "public sealed class State\n{\n    /* a */ public int Number { get; init; }\n    // b\n    internal ImmutableList<int> Items { get; init; } = [];\n}")]
     [InlineData(

@@ -141,7 +141,8 @@ public sealed class WriteBackTests
     {
         var types = Mutable.Replace("public byte", "public Player? Leader { get; set; } public byte", StringComparison.Ordinal)
             + $"static class Setup {{ static void Run(State s) {{ {setup} }} }}";
-        Assert.Empty(await Of(types, "s.Players[0].Score++;").OffersAsync("SCUT2002"));
+        var offer = Assert.Single(await Of(types, "s.Players[0].Score++;").OffersAsync("SCUT2002"));
+        Assert.StartsWith("Add a reminder", offer.Title, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -104,7 +104,14 @@ internal sealed partial class Application
         var fix = Fixes.Single(fix => fix.FixableDiagnosticIds.Contains(rule) && fix.FixableDiagnosticIds.Contains(original));
         var document = _solution.GetDocument(found[0].Location.SourceTree)!;
         var offers = new List<CodeAction>();
-        await fix.RegisterCodeFixesAsync(new CodeFixContext(document, found[0], (action, _) => offers.Add(action), Cancel));
+
+        // Analyzers report in no fixed order, and not every finding has an offer.
+        foreach (var one in found.TakeWhile(_ => offers.Count == 0))
+        {
+            document = _solution.GetDocument(one.Location.SourceTree)!;
+            await fix.RegisterCodeFixesAsync(new CodeFixContext(document, one, (action, _) => offers.Add(action), Cancel));
+        }
+
         Assert.NotEmpty(offers);
         var context = new FixAllContext(document, fix, FixAllScope.Project, offers[0].EquivalenceKey!, [rule], new Found(found), Cancel);
         var all = (await fix.GetFixAllProvider()!.GetFixAsync(context))!;

@@ -133,10 +133,10 @@ public sealed class CommutationTests
     public Task Bodies_are_followed(string body) => IsProvenAsync(body);
 
     [Theory]
-    [InlineData("state with { Text = action.Text }", "it overwrites 'Text' instead of joining to what is there")]
-    [InlineData("state with { Sum = 0 }", "it overwrites 'Sum' instead of joining to what is there")]
-    [InlineData("state with { Seen = context.Timestamp }", "it overwrites 'Seen' instead of joining to what is there")]
-    [InlineData("state with { Tags = ORSet<string>.Empty }", "it overwrites 'Tags' instead of joining to what is there")]
+    [InlineData("state with { Text = action.Text }", "it overwrites 'Text', so the order of updates matters")]
+    [InlineData("state with { Sum = 0 }", "it overwrites 'Sum', so the order of updates matters")]
+    [InlineData("state with { Seen = context.Timestamp }", "it overwrites 'Seen', so the order of updates matters")]
+    [InlineData("state with { Tags = ORSet<string>.Empty }", "it overwrites 'Tags', so the order of updates matters")]
     [InlineData("state with { Text = state.Text + action.Text }", "what it writes to 'Text' is text put together in the order of the updates, at 'state.Text + action.Text'")]
     [InlineData("state with { Lines = state.Lines.Add(action.Text) }", "what it writes to 'Lines' is a sequence in the order of the updates, at 'state.Lines.Add(action.Text)'")]
     [InlineData("state with { Ratio = state.Ratio + action.Ratio }", "what it writes to 'Ratio' is a floating-point sum, whose last bits depend on the order, at 'state.Ratio + action.Ratio'")]
@@ -168,7 +168,7 @@ public sealed class CommutationTests
     [InlineData("state with { Title = LWWRegister<string>.Empty.Set(action.Text, context) }", "*")]
     [InlineData("state with { Title = state.Title.Set(state.Text, context.Stamp) }", "what it writes to 'Title' depends on the state, at *")]
     [InlineData("state with { Groups = state.Groups.Update(action.Text, set => set.Remove(action.Text)) }", "what it writes to 'Groups' depends on the state, at *")]
-    [InlineData("new Board(state.Sum + 1, state.Total, state.Small, state.Max, state.Flag, action.Text, state.Ratio, state.Price, state.Level, state.Marks, state.Seen, state.Longest, state.Inner, state.Names, state.Ids, state.Prices, state.People, state.Lines, state.Counts, state.Own, state.Likes, state.Score, state.Tags, state.Title, state.Settings, state.Best, state.Draft, state.Stock, state.Groups, state.Done, state.Visits, state.Outline, state.Body, state.Tasks)", "it overwrites 'Text' instead of joining to what is there")]
+    [InlineData("new Board(state.Sum + 1, state.Total, state.Small, state.Max, state.Flag, action.Text, state.Ratio, state.Price, state.Level, state.Marks, state.Seen, state.Longest, state.Inner, state.Names, state.Ids, state.Prices, state.People, state.Lines, state.Counts, state.Own, state.Likes, state.Score, state.Tags, state.Title, state.Settings, state.Best, state.Draft, state.Stock, state.Groups, state.Done, state.Visits, state.Outline, state.Body, state.Tasks)", "it overwrites 'Text', so the order of updates matters")]
     public Task What_is_no_join_is_told(string expression, params string[] reasons) => IsToldAsync($"=> {expression};", "", reasons);
 
     [Theory]
@@ -234,7 +234,7 @@ public sealed class CommutationTests
     [InlineData("Left", "state + action.By", "[Reducer(Slice = \"Right\")] public static int Other(int state, Reset action) => 0;", null)]
     [InlineData("Left", "state + action.By", "[Reducer(Slice = \"Left\")] public static int Other(int state, Reset action) => 0;", "'Reducers.Other' writes the whole state otherwise than by a join")]
     [InlineData("Left", "state + action.By", "[Reducer] public static Root Other(Root state, Reset action) => state with { Left = 0 };", "'Reducers.Other' writes the whole state otherwise than by a join")]
-    [InlineData("Left", "action.By", "", "it overwrites the whole state instead of joining to what is there")]
+    [InlineData("Left", "action.By", "", "it overwrites the whole state, so the order of updates matters")]
     public async Task Slices_that_are_numbers(string slice, string result, string other, string? reason)
     {
         var source = Program($"[Reducer(Slice = \"{slice}\", Commutes = true)] public static int Apply(int state, Sent action) => {result};\n{other}")
@@ -299,7 +299,7 @@ public sealed class CommutationTests
             """;
         var found = Assert.Single((await Analysis.RunAsync(("Test.cs", Source))).Where(diagnostic => diagnostic.Id == RuleIds.CommutesUnproven));
         Assert.Equal(4, Analysis.LineOf(found));
-        Assert.Equal("Reducer 'Apply' is not proven to commute: it overwrites 'Text' instead of joining to what is there", found.GetMessage(null));
+        Assert.Equal("Reducer 'Apply' is not proven to commute: it overwrites 'Text', so the order of updates matters", found.GetMessage(null));
         Assert.Equal(2, found.AdditionalLocations.Count);
         Assert.Equal(DiagnosticSeverity.Error, found.Severity);
     }

@@ -51,6 +51,7 @@ public sealed class FirstStateTests
     [InlineData("record struct Game(ImmutableList<int> Cards, int Lives = 3);")]
     [InlineData("record Game(char Initial = 'a') { public static Game Default => new(); }")]
     [InlineData("record Game(ImmutableList<int> Cards) { public static Game Default => new([]); }")]
+    [InlineData("record Game(int N) { public static Game Empty => new(0); public static Game Initial(int n) => new(n + 1); }")]
     [InlineData("record Game(int N) { public static Game Empty => Initial(); static Game Initial() => new(3); }")]
     [InlineData("record Game(int N) { public static Game Initial => new(1); public static Game Default => new(3); }")]
     [InlineData("record Game { public Hero H { get; init; } = new(1); } record Hero(int N) { public static Hero Initial => new(3); }")]

@@ -124,6 +124,7 @@ public sealed class RuleTable
         "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", "SCUT3036", RuleIds.ChainedChange,
         RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
         RuleIds.CountedId, RuleIds.ActionIndex, RuleIds.UnreadMutation, RuleIds.ForeignMutableState,
+        RuleIds.ActionValidation, RuleIds.RevealingResponse, RuleIds.UncheckedRequest,
         RuleIds.ReplacedTransport, RuleIds.ImplicitEffect,
     ];
 
@@ -144,7 +145,7 @@ public sealed class RuleTable
     /// <summary>Rules that share an analyser are listed there by hand.</summary>
     [Fact]
     public void The_reducer_analyzer_runs_each_of_its_rules() =>
-        Assert.Equal(RulesOf<ReducerRule>().Count(), new ReducerAnalyzer().SupportedDiagnostics.DistinctBy(descriptor => descriptor.Id).Count());
+        Assert.Equal(RulesOf<ReducerRule>().Count(), ReducerAnalyzer.Rules.DistinctBy(rule => rule.SupportedDiagnostic.Id).Count());
 
     [Fact]
     public void The_effect_analyzer_runs_all_rules_that_are_described()
@@ -196,7 +197,7 @@ public sealed class RuleTable
         private static readonly HashSet<string> Reminders =
         [
             "SCUT0003", "SCUT0006", "SCUT0036", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared,
-            RuleIds.CheckedMethod, "SCUT3030", "SCUT0049",
+            RuleIds.CheckedMethod, RuleIds.NoCheckLevel, "SCUT3030", "SCUT0049",
         ];
 
         public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)

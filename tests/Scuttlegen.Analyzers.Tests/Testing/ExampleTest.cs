@@ -42,6 +42,8 @@ internal sealed class ExampleTest : CSharpAnalyzerTest<EmptyDiagnosticAnalyzer, 
         TestState.AdditionalReferences.AddRange(Programs.References);
         if (text.Length > 0) TestState.AdditionalFiles.Add((_isOfContract ? "WireContract.Shipped.txt" : "ScuttlegenApis.txt", text));
         if (rule.Id == RuleIds.FluxorReducer) TestState.AdditionalReferences.Add(typeof(Fluxor.IState<>).Assembly);
+        if (rule.Id is RuleIds.RevealingResponse or RuleIds.UncheckedRequest)
+            TestState.AdditionalReferences.AddRange(Rules.WebRuleTests.AspNetCore);
 
         // Many correct reducers get this hint, so only its own page counts it.
         if (rule.Id != RuleIds.CommutesCouldBeDeclared) DisabledDiagnostics.Add(RuleIds.CommutesCouldBeDeclared);
@@ -88,7 +90,8 @@ internal sealed class ExampleTest : CSharpAnalyzerTest<EmptyDiagnosticAnalyzer, 
     protected override IEnumerable<DiagnosticAnalyzer> GetDiagnosticAnalyzers() =>
         _isOfContract ? [new WireContractAnalyzer()] : Analysis.Analyzers;
 
-    protected override IEnumerable<Type> GetSourceGenerators() => _isOfContract ? [typeof(GossipGenerator)] : [];
+    protected override IEnumerable<Type> GetSourceGenerators() =>
+        _isOfContract || _rule.Id == RuleIds.UncheckedRequest ? [typeof(GossipGenerator)] : [];
 
     protected override CompilationOptions CreateCompilationOptions() =>
         Programs.CompileWithHints().Options.WithOverflowChecks(_rule.Id == RuleIds.OverflowContext);

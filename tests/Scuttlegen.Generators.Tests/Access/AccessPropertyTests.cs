@@ -5,6 +5,7 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Generators.Tests.Access;
 
 /// <summary>Whatever is written by whomever, and in whatever order it arrives: roles and notes are those of a naive fold of the ordered log.</summary>
+[Slow]
 public sealed class AccessPropertyTests
 {
     private const int Logs = 20_000;

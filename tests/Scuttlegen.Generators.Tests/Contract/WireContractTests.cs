@@ -194,7 +194,7 @@ public sealed class WireContractTests
     public async Task SCUT3015(string lines, string message)
     {
         var messages = await Tracking.Finds("[GossipAction] public sealed partial record A;", unshipped: lines + "\n");
-        Assert.Equal(["This cannot be read as part of the wire contract: " + message], messages);
+        Assert.Equal(["This line of the wire contract cannot be read: " + message], messages);
     }
 
     [Theory]

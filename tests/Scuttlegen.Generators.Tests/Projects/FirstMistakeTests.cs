@@ -146,9 +146,17 @@ public sealed class FirstMistakeTests : IDisposable
         var synced = store.Sync.WhenFirstSyncedAsync(Cancel);
         clock.Advance(TimeSpan.FromSeconds(4));
         Assert.Empty(_log.Warnings);
-        clock.Advance(TimeSpan.FromSeconds(20));
-        Assert.Equal(1, _log.Count(LogLevel.Warning, "The first sync needs an answer from another peer"));
+
+        // While the store's thread sets a timer, the fake clock leaves it to that thread to run the timers that are due.
+        await Eventually.Holds(() => CountNoticesAfter(seconds: 5) > 0);
+        Assert.Equal(1, CountNoticesAfter(seconds: 20));
         Assert.False(synced.IsCompleted);
+
+        int CountNoticesAfter(int seconds)
+        {
+            clock.Advance(TimeSpan.FromSeconds(seconds));
+            return _log.Count(LogLevel.Warning, "The first sync needs an answer from another peer");
+        }
     }
 
     [Fact]

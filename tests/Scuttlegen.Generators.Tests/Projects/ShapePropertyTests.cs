@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis;
 namespace Scuttlegen.Generators.Tests.Projects;
 
 /// <summary>A type gets the same treatment from source and from metadata, or the build says what it cannot see.</summary>
+[Slow]
 public sealed class ShapePropertyTests
 {
     /// <summary>Set <c>SCUTTLEGEN_SHAPE_SEEDS</c> to try more. Seed 7 has failed once.</summary>

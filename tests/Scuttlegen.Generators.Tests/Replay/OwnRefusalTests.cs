@@ -6,6 +6,7 @@ using Scuttlegen.Tests;
 namespace Scuttlegen.Generators.Tests.Replay;
 
 /// <summary>An author notices that an update of its own does not count, also when somebody else's late update decides it.</summary>
+[Slow]
 public sealed class OwnRefusalTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

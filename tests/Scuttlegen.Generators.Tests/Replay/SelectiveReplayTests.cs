@@ -5,6 +5,7 @@ using Scuttlegen.Runtime;
 namespace Scuttlegen.Generators.Tests.Replay;
 
 /// <summary>Generated tables under late updates: what selective replay reaches equals the fold from the start.</summary>
+[Slow]
 public sealed class SelectiveReplayTests
 {
     private const int Logs = 4000;

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Tests.Support;
+using Scuttlegen.Tests;
 
 namespace Scuttlegen.Generators.Tests.Rules;
 
@@ -8,6 +9,7 @@ namespace Scuttlegen.Generators.Tests.Rules;
 /// Each rule at its place. <c>[|Id:text|]</c> in a source marks where a finding is expected; anything else found fails the test, and what
 /// is generated all the same compiles.
 /// </summary>
+[AllCases]
 public sealed partial class DiagnosticTests
 {
     private const string Usings = "using System; using System.Collections.Generic; using System.Collections.Immutable; using Scuttlegen;\n";
@@ -458,7 +460,7 @@ public sealed partial class DiagnosticTests
             Usings + "[GossipAction] public sealed partial record A(Home Home); public sealed record Home(Room Room); [GossipUnion(typeof(Kitchen))] public abstract record Room; public record Kitchen : Room;");
         var finding = Assert.Single(await GeneratorRun.Analyze(GeneratorRun.Run(compilation).Output));
         Assert.Equal(
-            "The union 'Room', which the member 'Home.Room' holds, cannot be serialized: its case 'Kitchen' is not sealed, so a value may be more than it; declare 'Kitchen' sealed",
+            "The union 'Room', which the member 'Home.Room' holds, cannot be serialized: its case 'Kitchen' is not sealed, so members of a derived class would not be sent; declare 'Kitchen' sealed",
             finding.GetMessage(System.Globalization.CultureInfo.InvariantCulture));
     }
 

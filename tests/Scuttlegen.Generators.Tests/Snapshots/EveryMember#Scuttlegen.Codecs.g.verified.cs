@@ -224,27 +224,27 @@ internal static class GeneratedCodecs
         }
     }
 
-    public static class Group_63de4a17b7e4978b
+    public static class Group_bea6a684cb2eae5a
     {
         public static int SizeOf(global::Shop.Shape.Group value)
         {
             global::System.ArgumentNullException.ThrowIfNull(value);
             global::System.Runtime.CompilerServices.RuntimeHelpers.EnsureSufficientExecutionStack();
             return 1 // the array's head
-                + global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfShape_c3f2f097b55126b9.SizeOf(value.Parts);
+                + global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfShape_110808e9291c82ac.SizeOf(value.Parts);
         }
 
         public static void Write(ref global::Scuttlegen.Wire.CborWriter writer, global::Shop.Shape.Group value)
         {
             writer.WriteArrayHeader(1);
-            global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfShape_c3f2f097b55126b9.Write(ref writer, value.Parts);
+            global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfShape_110808e9291c82ac.Write(ref writer, writer.NoteArray(value.Parts));
         }
 
         public static global::Shop.Shape.Group Read(ref global::Scuttlegen.Wire.CborReader reader)
         {
             var count = reader.ReadArrayHeader();
             reader.Enter();
-            var parts = count > 0 ? global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfShape_c3f2f097b55126b9.Read(ref reader) : global::System.Collections.Immutable.ImmutableArray<global::Shop.Shape>.Empty;
+            var parts = count > 0 ? global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfShape_110808e9291c82ac.Read(ref reader) : global::System.Collections.Immutable.ImmutableArray<global::Shop.Shape>.Empty;
             reader.SkipValues(count - 1);
             reader.Leave();
             return new global::Shop.Shape.Group(parts);
@@ -346,7 +346,7 @@ internal static class GeneratedCodecs
         }
     }
 
-    public static class ImmutableArrayOfShape_c3f2f097b55126b9
+    public static class ImmutableArrayOfShape_110808e9291c82ac
     {
         public static int SizeOf(global::System.Collections.Immutable.ImmutableArray<global::Shop.Shape> value)
         {
@@ -354,7 +354,7 @@ internal static class GeneratedCodecs
             var size = global::Scuttlegen.Wire.CborSize.OfHead(value.Length);
             foreach (var item in value)
             {
-                size = global::Scuttlegen.Wire.CborSize.Add(size, global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.SizeOf(item));
+                size = global::Scuttlegen.Wire.CborSize.Add(size, global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.SizeOf(item));
             }
 
             return size;
@@ -371,7 +371,7 @@ internal static class GeneratedCodecs
             writer.WriteArrayHeader(value.Length);
             foreach (var item in value)
             {
-                global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.Write(ref writer, item);
+                global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.Write(ref writer, item);
             }
         }
 
@@ -384,7 +384,7 @@ internal static class GeneratedCodecs
             for (var i = 0; i < items.Length; i++)
             {
                 reader.BeginItem();
-                items[i] = global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.Read(ref reader);
+                items[i] = global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.Read(ref reader);
             }
 
             reader.Leave();
@@ -750,7 +750,7 @@ internal static class GeneratedCodecs
         }
     }
 
-    public static class Shape_7cdd9bfee7bdaf62
+    public static class Shape_7005eaf2f6f9019d
     {
         public static int SizeOf(global::Shop.Shape value)
         {
@@ -761,7 +761,7 @@ internal static class GeneratedCodecs
                 case global::Shop.Shape.Circle item:
                     return 2 + global::Scuttlegen.GeneratedCodecs.Circle_38690bf635aea3b6.SizeOf(item);
                 case global::Shop.Shape.Group item:
-                    return 2 + global::Scuttlegen.GeneratedCodecs.Group_63de4a17b7e4978b.SizeOf(item);
+                    return 2 + global::Scuttlegen.GeneratedCodecs.Group_bea6a684cb2eae5a.SizeOf(item);
                 default:
                     throw global::Scuttlegen.Wire.CborSize.NotACase(value, "Shape");
             }
@@ -778,7 +778,7 @@ internal static class GeneratedCodecs
                     break;
                 case global::Shop.Shape.Group item:
                     writer.WriteInt32(1);
-                    global::Scuttlegen.GeneratedCodecs.Group_63de4a17b7e4978b.Write(ref writer, item);
+                    global::Scuttlegen.GeneratedCodecs.Group_bea6a684cb2eae5a.Write(ref writer, item);
                     break;
                 default:
                     throw global::Scuttlegen.Wire.CborSize.NotACase(value, "Shape");
@@ -792,7 +792,7 @@ internal static class GeneratedCodecs
             global::Shop.Shape value = reader.ReadCase(2, "Shape") switch
             {
                 0 => global::Scuttlegen.GeneratedCodecs.Circle_38690bf635aea3b6.Read(ref reader),
-                _ => global::Scuttlegen.GeneratedCodecs.Group_63de4a17b7e4978b.Read(ref reader),
+                _ => global::Scuttlegen.GeneratedCodecs.Group_bea6a684cb2eae5a.Read(ref reader),
             };
             reader.Leave();
             return value;

@@ -76,8 +76,8 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
             + (action.CI.IsDefault ? 1 : global::Scuttlegen.Wire.CborSize.OfTypedArray<double>(action.CI.AsSpan()))
             + global::Scuttlegen.Wire.CborSize.OfTypedArray<float>(action.CJ.Span)
             + global::Scuttlegen.GeneratedCodecs.ArrayOfString_d61ae22e9aaf9ef2.SizeOf(action.CK)
-            + global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.SizeOf(action.CL)
-            + (action.CM is null ? 1 : global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.SizeOf(action.CM))
+            + global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.SizeOf(action.CL)
+            + (action.CM is null ? 1 : global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.SizeOf(action.CM))
             + global::Scuttlegen.GeneratedCodecs.ArrayOfIMove_ac2ff03c9d566e8b.SizeOf(action.CN)
             + 5 // AZ
             + global::Scuttlegen.Wire.CborSize.OfText(action.BA)
@@ -129,14 +129,14 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
         else
             writer.WriteNull();
         writer.WriteBytes(action.AE);
-        if (action.AF.IsDefault)
+        if (writer.NoteArray(action.AF).IsDefault)
             writer.WriteNull();
         else
             writer.WriteBytes(action.AF.AsSpan());
         writer.WriteBytes(action.AG.Span);
         writer.WriteTypedArray<int>(action.AH);
         global::Scuttlegen.GeneratedCodecs.ArrayOfNullableString_2862bb190aec8e50.Write(ref writer, action.AI);
-        global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfPoint_2433eec9cfec844d.Write(ref writer, action.AJ);
+        global::Scuttlegen.GeneratedCodecs.ImmutableArrayOfPoint_2433eec9cfec844d.Write(ref writer, writer.NoteArray(action.AJ));
         global::Scuttlegen.GeneratedCodecs.ImmutableListOfGuid_e7dbda842ef25827.Write(ref writer, action.AK);
         global::Scuttlegen.GeneratedCodecs.ListOfInt32_85ad29457b3d2c46.Write(ref writer, action.AL);
         global::Scuttlegen.GeneratedCodecs.ArrayOfArrayOfInt32_f6a941ba385cd6a9.Write(ref writer, action.AM);
@@ -172,17 +172,17 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
         else
             writer.WriteNull();
         writer.WriteRune(action.CH);
-        if (action.CI.IsDefault)
+        if (writer.NoteArray(action.CI).IsDefault)
             writer.WriteNull();
         else
             writer.WriteTypedArray<double>(action.CI.AsSpan());
         writer.WriteTypedArray<float>(action.CJ.Span);
         global::Scuttlegen.GeneratedCodecs.ArrayOfString_d61ae22e9aaf9ef2.Write(ref writer, action.CK);
-        global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.Write(ref writer, action.CL);
+        global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.Write(ref writer, action.CL);
         if (action.CM is null)
             writer.WriteNull();
         else
-            global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.Write(ref writer, action.CM);
+            global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.Write(ref writer, action.CM);
         global::Scuttlegen.GeneratedCodecs.ArrayOfIMove_ac2ff03c9d566e8b.Write(ref writer, action.CN);
         writer.WriteInt32(action.AZ);
         writer.WriteString(action.BA);
@@ -254,8 +254,8 @@ partial record Every : global::Scuttlegen.IGossipAction<global::Shop.Every>
         var cI = count > 57 ? (reader.TryReadNull() ? default(global::System.Collections.Immutable.ImmutableArray<double>) : global::System.Runtime.InteropServices.ImmutableCollectionsMarshal.AsImmutableArray(reader.ReadTypedArray<double>())) : global::System.Collections.Immutable.ImmutableArray<double>.Empty;
         var cJ = count > 58 ? new global::System.ReadOnlyMemory<float>(reader.ReadTypedArray<float>()) : default(global::System.ReadOnlyMemory<float>);
         var cK = count > 59 ? global::Scuttlegen.GeneratedCodecs.ArrayOfString_d61ae22e9aaf9ef2.Read(ref reader) : throw reader.MissingMember("CK");
-        var cL = count > 60 ? global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.Read(ref reader) : throw reader.MissingMember("CL");
-        var cM = count > 61 ? (reader.TryReadNull() ? default(global::Shop.Shape?) : global::Scuttlegen.GeneratedCodecs.Shape_7cdd9bfee7bdaf62.Read(ref reader)) : default(global::Shop.Shape?);
+        var cL = count > 60 ? global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.Read(ref reader) : throw reader.MissingMember("CL");
+        var cM = count > 61 ? (reader.TryReadNull() ? default(global::Shop.Shape?) : global::Scuttlegen.GeneratedCodecs.Shape_7005eaf2f6f9019d.Read(ref reader)) : default(global::Shop.Shape?);
         var cN = count > 62 ? global::Scuttlegen.GeneratedCodecs.ArrayOfIMove_ac2ff03c9d566e8b.Read(ref reader) : throw reader.MissingMember("CN");
         var aZ = count > 63 ? reader.ReadInt32() : 5;
         var bA = count > 64 ? reader.ReadString() : "\"\n";

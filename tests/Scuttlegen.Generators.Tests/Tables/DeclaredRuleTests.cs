@@ -6,6 +6,7 @@ using Scuttlegen.Generators.Tests.Support;
 namespace Scuttlegen.Generators.Tests.Tables;
 
 /// <summary>Each declared rule and right is enforced, or the build reports it.</summary>
+[Slow]
 public sealed class DeclaredRuleTests
 {
     private const int RowsOfSeed = 12;

@@ -5,6 +5,7 @@ using Scuttlegen.Generators.Tests.Projects;
 namespace Scuttlegen.Generators.Tests.Values;
 
 /// <summary>Random types in all CRDTs, from source and from metadata.</summary>
+[Slow]
 public sealed class ValuePropertyTests
 {
     private const string Usings = "using Scuttlegen.Crdt;\n";

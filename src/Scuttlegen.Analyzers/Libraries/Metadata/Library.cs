@@ -95,7 +95,7 @@ internal sealed class Library
 
     public MethodBodyBlock BodyAt(int address) => _image.GetMethodBody(address);
 
-    public bool Asserts(CustomAttributeHandleCollection attributes) => Has(attributes, "Scuttlegen.DeterministicAttribute");
+    public bool Asserts(CustomAttributeHandleCollection attributes) => Has(attributes, Attributes.FullName(Attributes.Deterministic));
 
     private bool Has(CustomAttributeHandleCollection attributes, string type) =>
         attributes.Any(handle => Tokens.MemberOf(Reader.GetCustomAttribute(handle).Constructor).Owner.Name == type);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Reflection.Metadata;
 using System.Runtime.CompilerServices;
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Libraries.Metadata;
@@ -81,6 +82,21 @@ internal sealed class LibraryObjects(Compilation compilation, LibraryFiles files
             .SelectMany(method => SummaryOf(method, type, isVirtual: false, cancellation)?.Changes ?? [])
             .Any(change => change.Kind == ChangeKind.Seen && change.Name == name);
     }
+
+    /// <summary>Whether a static method does nothing with a parameter but call these getters on it.</summary>
+    public bool OnlyCalls(IParameterSymbol parameter, HashSet<string> getters, CancellationToken cancellation) => UnlessDamaged(() =>
+    {
+        if (Symbols.MemberOf(parameter.ContainingSymbol) is not { } member
+            || NewLinker(cancellation).Find(member) is not ({ Body.Instructions: var code } method, _))
+            return false;
+        return Enumerable.Range(0, code.Length - 1)
+            .Where(index => code[index].Code is ILOpCode.Ldloc or ILOpCode.Ldloca && code[index].Operand == parameter.Ordinal)
+            .Select(index => code[index + 1])
+            .All(next => next.Code is ILOpCode.Call or ILOpCode.Callvirt && getters.Contains(NameOf(next.Operand)))
+            && code is not [{ Code: ILOpCode.Ldnull }, { Code: ILOpCode.Throw }];
+
+        string NameOf(int token) => method.Type.Library.Tokens.MemberOf(token).Name;
+    });
 
     private static IEnumerable<IMethodSymbol> PublicMethodsOf(INamedTypeSymbol type) => Effects.Subtypes.Bases(type)
         .SelectMany(static one => one.GetMembers())

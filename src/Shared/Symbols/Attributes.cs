@@ -1,7 +1,6 @@
 using Microsoft.CodeAnalysis;
-using Scuttlegen.Generators.Model;
 
-namespace Scuttlegen.Generators.Extraction;
+namespace Scuttlegen.Symbols;
 
 /// <summary>The attributes that users write.</summary>
 internal static class Attributes
@@ -18,6 +17,8 @@ internal static class Attributes
     public const string Signer = "SignerAttribute";
     public const string Admission = "AdmissionAttribute";
     public const string Upcast = "UpcastAttribute";
+    public const string Codec = "GossipCodecAttribute";
+    public const string Deterministic = "DeterministicAttribute";
 
     public const string Row = "RowAttribute";
     public const string DispatchedBy = "DispatchedByAttribute";
@@ -38,11 +39,30 @@ internal static class Attributes
     {
         foreach (var attribute in symbol.GetAttributes())
         {
-            if (attribute.AttributeClass is { } type && type.Name == name && type.Is(NamespaceOf(name), name)) return attribute;
+            if (attribute.Is(name)) return attribute;
         }
 
         return null;
     }
+
+    public static bool Has(ISymbol symbol, string name) => Find(symbol, name) is not null;
+
+    public static bool Is(this AttributeData data, string name) => data.AttributeClass.IsAttribute(name);
+
+    public static bool IsAttribute(this ITypeSymbol? type, string name) =>
+        type is { ContainingType: null } && type.Name == name && type.IsIn(NamespaceOf(name));
+
+    /// <summary>Whether an attribute in source is written with this name. Nothing is bound.</summary>
+    public static bool IsSpelled(string written, string name) => written == name || written + nameof(Attribute) == name;
+
+    /// <summary>The name by which a compilation finds the attribute's type.</summary>
+    public static string FullName(string name) => $"{NamespaceOf(name)}.{name}";
+
+    /// <summary>Whether the compilation references the runtime.</summary>
+    public static bool AreIn(Compilation compilation) => compilation.GetTypeByMetadataName(FullName(Action)) is not null;
+
+    public static bool IsGenerated(ISymbol member) =>
+        member.GetAttributes().Any(static data => data.AttributeClass?.Name == "GeneratedCodeAttribute");
 
     /// <summary>Whether <see cref="Find"/> finds an attribute for any name.</summary>
     public static bool IsMarked(ISymbol symbol) => symbol.GetAttributes().Any(IsOurs);
@@ -63,6 +83,17 @@ internal static class Attributes
         .SelectMany(static argument => argument is { Kind: TypedConstantKind.Array, IsNull: false } ? argument.Values : [argument])
         .Where(static argument => argument.Kind != TypedConstantKind.Array);
 
+    /// <summary>The types among the positional arguments.</summary>
+    public static IEnumerable<ITypeSymbol> Types(this AttributeData attribute) =>
+        attribute.Arguments().Select(static argument => argument.Value).OfType<ITypeSymbol>();
+
+    /// <summary>The types for which the compilation, or an assembly that it references, declares a codec.</summary>
+    public static IEnumerable<ITypeSymbol> TypesWithDeclaredCodec(Compilation compilation) =>
+        compilation.SourceModule.ReferencedAssemblySymbols.Append(compilation.Assembly)
+            .SelectMany(static assembly => assembly.GetAttributes())
+            .Where(static data => data.Is(Codec))
+            .SelectMany(static data => data.AttributeClass!.TypeArguments.Take(1));
+
     /// <summary>The arguments for <c>params string[]</c>. A null counts as an empty text.</summary>
     public static List<string> Strings(this AttributeData attribute) =>
         [.. attribute.Arguments().Select(static argument => argument.Value as string ?? "")];
@@ -73,20 +104,11 @@ internal static class Attributes
             .SelectMany(static constructor => constructor.Parameters).Where(parameter => parameter.Name == member.Name)
             .Append(member).SelectMany(static symbol => symbol.GetAttributes());
 
-    /// <summary>The names under which a method goes on drawing, in ordinal order.</summary>
-    public static EquatableArray<KeptDraws> KeptDrawsOf(IMethodSymbol method) => method.GetAttributes()
-        .Where(static data => data.AttributeClass.Is(Namespace, DrawsAs) && data.ConstructorArguments is [{ Value: string }])
-        .Select(static data => new KeptDraws(
-            (string)data.ConstructorArguments[0].Value!,
-            data.NamedArguments.FirstOrDefault(static argument => argument.Key == "Slice").Value.Value as string))
-        .OrderBy(static kept => kept.Name, StringComparer.Ordinal)
-        .ToEquatableArray();
-
     /// <summary>Whether the property, or the positional parameter that declares it, is marked as a local slice.</summary>
     public static bool IsLocalSlice(IPropertySymbol property) =>
-        OfMember(property).Any(static attribute => attribute.AttributeClass.Is(Namespace, LocalSlice));
+        OfMember(property.OriginalDefinition).Any(static attribute => attribute.Is(LocalSlice));
 
-    /// <summary>Whether <paramref name="node"/> is the one declaration that stands for the symbol, however many carry the attribute.</summary>
+    /// <summary>Whether <paramref name="node"/> stands for the symbol. Only one declaration does, even if several are marked.</summary>
     public static bool IsPrimaryDeclaration(ISymbol symbol, string attribute, SyntaxNode node) =>
         Find(symbol, attribute)?.ApplicationSyntaxReference is { } reference
         && reference.SyntaxTree == node.SyntaxTree

@@ -1,0 +1,94 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Diagnostics;
+using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.State;
+
+namespace Scuttlegen.Analyzers.Usage;
+
+/// <summary>SCUT0053: an endpoint of ASP.NET Core dispatches an action that may be wrong, and cannot tell its client.</summary>
+[DiagnosticAnalyzer(LanguageNames.CSharp)]
+public sealed class UncheckedRequestRule : DiagnosticAnalyzer
+{
+    private static readonly DiagnosticDescriptor Descriptor = new(
+        RuleIds.UncheckedRequest,
+        "Endpoint cannot tell that its action is refused",
+        "This endpoint reports success even if {0}; call 'TryDispatchAsync' from Scuttlegen.Extensions, and answer a refusal with an "
+            + "error",
+        RuleDescriptor.Usage,
+        DiagnosticSeverity.Warning,
+        isEnabledByDefault: true,
+        description: "Dispatch logs an action even if a guard refuses it. A check before it can be outdated by another request.",
+        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.UncheckedRequest));
+
+    /// <inheritdoc/>
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = [Descriptor];
+
+    /// <inheritdoc/>
+    public override void Initialize(AnalysisContext context)
+    {
+        context.EnableConcurrentExecution();
+        context.ConfigureGeneratedCodeAnalysis(GeneratedCodeAnalysisFlags.None);
+        context.RegisterCompilationStartAction(static start =>
+        {
+            if (!Endpoints.MayBeIn(start.Compilation))
+                return;
+
+            var guards = new ConcurrentDictionary<IAssemblySymbol, List<IMethodSymbol>>(SymbolEqualityComparer.Default);
+            start.RegisterOperationAction(call => Analyze(call, assembly => guards.GetOrAdd(assembly, GuardsIn)), OperationKind.Invocation);
+        });
+    }
+
+    private static void Analyze(OperationAnalysisContext context, Func<IAssemblySymbol, List<IMethodSymbol>> guardsIn)
+    {
+        var call = (IInvocationOperation)context.Operation;
+        if (call.TargetMethod.Name is not ("Dispatch" or "DispatchAsync" or "TryDispatchAsync") || UsesResult(call))
+            return;
+
+        // The methods for groups are extensions, which take the store first.
+        var operands = call.ChildOperations.Select(static part => MemberUse.Strip((part as IArgumentOperation)?.Value ?? part)).ToList();
+        if (operands is not [{ Type: { } store }, ..] || StoreSymbols.StateOf(store) is null)
+            return;
+        if (!Endpoints.Contain(call, context.ContainingSymbol))
+            return;
+
+        var actions = operands.Skip(1).SelectMany(static value =>
+            value is ICollectionExpressionOperation group ? group.Elements.Select(MemberUse.Strip) : [value]);
+        if (actions.Select(FaultOf).OfType<string>().FirstOrDefault() is { } fault)
+            context.Report(Diagnostic.Create(Descriptor, call.Syntax.GetLocation(), fault));
+
+        string? FaultOf(IOperation? action)
+        {
+            if (action?.Type is not INamedTypeSymbol type || type.IsOfDotNet())
+                return null;
+            var guards = guardsIn(store.ContainingAssembly).Concat(guardsIn(type.ContainingAssembly));
+            if (guards.FirstOrDefault(guard => Takes(guard, type)) is { } refuser)
+                return $"the guard '{refuser.Name}' refuses the action";
+            return action is IParameterReferenceOperation && HeldTypes.In(type).Any(IsImmutableArray)
+                ? $"the request omits an array of '{type.Name}', which then breaks later reads"
+                : null;
+        }
+    }
+
+    // With the stamp, the endpoint can ask what became of the update. A stamp as the response tells the client nothing.
+    private static bool UsesResult(IInvocationOperation call) => ((call.Parent as IAwaitOperation)?.Parent ?? call.Parent) switch
+    {
+        IExpressionStatementOperation => false,
+        IReturnOperation => call.TargetMethod.Name == "TryDispatchAsync",
+        _ => true,
+    };
+
+    private static bool IsImmutableArray(ITypeSymbol type) => type.Is("System.Collections.Immutable", "ImmutableArray`1");
+
+    private static bool Takes(IMethodSymbol guard, INamedTypeSymbol action) =>
+        action.WithBases().Concat(action.AllInterfaces).Contains(guard.Parameters[1].Type, SymbolEqualityComparer.Default);
+
+    private static List<IMethodSymbol> GuardsIn(IAssemblySymbol assembly) =>
+    [
+        .. StateTypes.TypesIn(assembly.GlobalNamespace).SelectMany(static type => type.GetMembers().OfType<IMethodSymbol>())
+            .Where(static method => method is { IsStatic: true, Parameters.Length: > 1 } && Attributes.Has(method, Attributes.Guard))
+            .Where(static guard => !Reducers.IsForOldLogs(guard)),
+    ];
+}
