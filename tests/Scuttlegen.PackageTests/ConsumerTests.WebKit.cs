@@ -10,7 +10,10 @@ public sealed partial class ConsumerTests
         await using var site = await consumers.StartAsync("my-offline/my-offline");
         await tab.OpenAsync($"{site.Address}");
         await tab.ShowsAsync("You are not signed in.");
-        await SignInAsync("Sign in");
+
+        // Otherwise it depends on the machine's load whether the next page starts before, during or after the worker's activation.
+        await tab.WaitUntilAsync("(await navigator.serviceWorker.getRegistration())?.active?.state === 'activated'");
+        await SignInAsync(Click("Sign in"));
         await tab.RunAsync($$"""
             Object.assign(document.querySelector('input'), { value: 'Tea' }).dispatchEvent(new Event('change', { bubbles: true }));
             {{Click("Add")}};
@@ -20,7 +23,8 @@ public sealed partial class ConsumerTests
         await tab.LeaveAsync("history.go(-2)");
         await tab.ShowsAsync("Tea for Ann");
 
-        await SignInAsync("Sign in again");
+        Assert.DoesNotContain("Sign in again", await tab.RunAsync("return document.body.innerText;"), StringComparison.Ordinal);
+        await SignInAsync("location.href = 'sign-in'");
         await tab.RunAsync(Click("Sign out"));
         await tab.WaitUntilAsync("localStorage.length === 0");
         await tab.LeaveAsync("history.go(-2)");
@@ -30,9 +34,9 @@ public sealed partial class ConsumerTests
         static string Click(string label) =>
             $"[...document.querySelectorAll('a, button')].find(element => element.textContent === '{label}').click()";
 
-        async Task SignInAsync(string link)
+        async Task SignInAsync(string navigation)
         {
-            await tab.LeaveAsync(Click(link));
+            await tab.LeaveAsync(navigation);
             await tab.LeaveAsync(Click("Ann"));
             await WaitUntilSyncedAsync();
         }

@@ -48,9 +48,7 @@ internal sealed class WorkerFleet(string folder, string release, NatsServer hub)
     /// <summary>South loses its power and its uplink, and starts again without the uplink.</summary>
     public async Task BeginOutageAsync()
     {
-        await _south.KillAsync();
-        _south.IsOnline = false;
-        await StartAsync(_south);
+        await StartSouthOfflineAsync();
         await _south.SendAsync(HttpMethod.Get, "/ready");
     }
 
@@ -80,7 +78,8 @@ internal sealed class WorkerFleet(string folder, string release, NatsServer hub)
         File.Copy(_south.Backups[0], $"{_south.Data}/log/site.db", overwrite: true);
 
         // Without the uplink, items can only come from the backup.
-        await BeginOutageAsync();
+        await StartSouthOfflineAsync();
+        await _south.WhenShowsAsync("/ready", "a restored backup, and has not caught up");
         Assert.Contains(await _south.ListItemsAsync(), item => item.StartsWith(_south.Name, StringComparison.Ordinal));
         await EndOutageAsync();
     }
@@ -119,6 +118,13 @@ internal sealed class WorkerFleet(string folder, string release, NatsServer hub)
     public async ValueTask DisposeAsync()
     {
         foreach (var site in All) await site.DisposeAsync();
+    }
+
+    private async Task StartSouthOfflineAsync()
+    {
+        await _south.KillAsync();
+        _south.IsOnline = false;
+        await StartAsync(_south);
     }
 
     private static Task WhenFreshAsync(WorkerSite site, string age) =>

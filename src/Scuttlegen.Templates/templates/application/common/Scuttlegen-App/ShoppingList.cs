@@ -18,6 +18,7 @@ public sealed record ShoppingList(ImmutableSortedSet<string> Items)
 }
 
 /// <summary>Computes the next state. Each peer runs these methods itself, so they use nothing but their arguments.</summary>
+/// <remarks>To change one element of a list, call Update: <c>items.Update(it => it.Id == id, it => it with { Count = 2 })</c>.</remarks>
 public static class ShoppingRules
 {
     /// <summary>An update whose guard returns false changes nothing, on any peer.</summary>

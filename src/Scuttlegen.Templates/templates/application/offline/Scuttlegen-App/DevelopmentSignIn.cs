@@ -10,6 +10,7 @@ public static class DevelopmentSignIn
     private const string Page = """
         <!DOCTYPE html>
         <html lang="en">
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
         <title>Development sign-in</title>
         <link rel="stylesheet" href="app.css" />
         <h1>Development sign-in</h1>

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using OpenTelemetry.Metrics;
 using Scuttlegen;
 using Scuttlegen.AspNetCore;
+using Scuttlegen.Crdt.Json;
 using Shopping;
 
 var builder = WebApplication.CreateSlimBuilder(args);
@@ -32,13 +33,23 @@ builder.Services.AddShoppingStore((_, o) =>
 
 // These paths answer while the store opens. Other requests get 503 until then.
 builder.Services.OpenStoresInBackground("/alive", "/ready", "/health", "/metrics");
-var readiness = new StoreCheckOptions { RequiresFirstSync = true, RequiresWriteAccess = true };
+var readiness = new StoreCheckOptions
+{
+    RequiresFirstSync = true,
+    RequiresWriteAccess = true,
+    RestoreTimeout = TimeSpan.FromMinutes(2),       // a restored backup first tries to catch up
+    ArchiveGracePeriod = TimeSpan.FromSeconds(20),  // a cluster may be electing a leader
+};
 builder.Services.AddHealthChecks()
     .AddStoreCheck<ShoppingStore>("ready", options: readiness)
     .AddStoreCheck<ShoppingStore>("synced", options: readiness with { SyncTimeout = settings.SyncTimeout });
 builder.Services.AddScuttlegenInstrumentation();
 builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter("System.Runtime").AddPrometheusExporter());
-builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolver = ApiJson.Default);
+builder.Services.ConfigureHttpJsonOptions(json =>
+{
+    json.SerializerOptions.TypeInfoResolver = ApiJson.Default;
+    json.SerializerOptions.Converters.Add(new CrdtValueJsonConverter());    // a CRDT's bytes would reveal removed data
+});
 
 var app = builder.Build();
 app.Logger.LogInformation("The log and the signing key are in {Data}.", data);
@@ -65,13 +76,11 @@ app.MapDelete("/items/{name}", Task<IResult> (string name) => WriteAsync(new Ite
 app.Run();
 
 // Answers 422 if a guard refuses the action, for example because this peer has no role.
-async Task<IResult> WriteAsync(IGossipAction action)
-{
-    var store = app.Services.GetRequiredService<ShoppingStore>();
-    if (!store.CanDispatch([action], out var cause)) return Results.Text(cause.ToString(), statusCode: 422);
-    await store.DispatchAsync([action]);
-    return Results.Ok();
-}
+// A late update of another peer can still overturn a success.
+async Task<IResult> WriteAsync(IGossipAction action) =>
+    await app.Services.GetRequiredService<ShoppingStore>().TryDispatchAsync(action) is { } refusal
+        ? Results.Problem(refusal.Message, statusCode: 422)
+        : Results.Ok();
 
 static bool IsAlive(RegisteredStore registered) => registered.Store?.Health is null or { Fault: null, Halt: null };
 
@@ -83,7 +92,8 @@ static Task ExplainAsync(HttpContext http, HealthReport report)
     return http.Response.WriteAsync(string.Join('\n', reasons.Prepend($"{report.Status}")));
 }
 
-// Native AOT needs to know each type that an endpoint reads or returns.
-[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web)]
+// Native AOT needs to know each type that an endpoint reads or returns. A bridge takes its converters from here.
+[JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web, Converters = [typeof(CrdtValueJsonConverter)])]
+[JsonSerializable(typeof(Microsoft.AspNetCore.Mvc.ProblemDetails))]
 [JsonSerializable(typeof(string[]))]
 internal sealed partial class ApiJson : JsonSerializerContext;
