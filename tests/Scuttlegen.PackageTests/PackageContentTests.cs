@@ -69,6 +69,7 @@ public sealed class PackageContentTests(Packages packages)
     [Fact]
     public void These_packages_and_no_others() => Assert.Equal(
         [
+            "Scuttlegen",
             "Scuttlegen.Analyzers",
             "Scuttlegen.AspNetCore",
             "Scuttlegen.Blazor",
@@ -115,6 +116,10 @@ public sealed class PackageContentTests(Packages packages)
     }
 
     [Fact]
+    public void The_bundle_has_no_code_and_no_settings() =>
+        Assert.Equal(["README.md", "Scuttlegen.nuspec", "icon.png"], packages.Files("Scuttlegen"));
+
+    [Fact]
     public void The_solution_filter_packs_every_package() => Assert.Equal(Packages.PackableProjects(), packages.Names());
 
     [Theory]
@@ -156,6 +161,7 @@ public sealed class PackageContentTests(Packages packages)
     }
 
     [Theory]
+    [InlineData("Scuttlegen", "Scuttlegen.Crdt", "Scuttlegen.Ed25519", "Scuttlegen.Nats", "Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Runtime", "Microsoft.Extensions.DependencyInjection.Abstractions", "Microsoft.Extensions.Hosting.Abstractions", "Microsoft.Extensions.Logging.Abstractions")]
     [InlineData("Scuttlegen.Crdt", "Scuttlegen.Runtime", "System.IO.Hashing")]
     [InlineData("Scuttlegen.Ed25519", "NSec.Cryptography", "Scuttlegen.Runtime")]
@@ -224,6 +230,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.S3")]
     [InlineData("Scuttlegen.Sqlite")]
     [InlineData("Scuttlegen.Streams")]
+    [InlineData("Scuttlegen")]
     [InlineData("Scuttlegen.Analyzers")]
     [InlineData("Scuttlegen.Templates")]
     [InlineData("Scuttlegen.Testing")]

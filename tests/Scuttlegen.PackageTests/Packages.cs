@@ -87,7 +87,7 @@ public sealed class Packages : IAsyncLifetime
         metadata.Document!.Save(nuspec);
     }
 
-    private static string Metadatum(string key) =>
+    public static string Metadatum(string key) =>
         typeof(Packages).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == key).Value!;
 
     private ZipArchive Open(string package)
