@@ -9,7 +9,7 @@ using Xunit;
 
 namespace Scuttlegen.Docs.Tests.Tutorials;
 
-/// <summary>Compiles a program as <c>dotnet run</c> does in a new console project with the packages.</summary>
+/// <summary>Compiles a program as <c>dotnet run</c> does in a new console project with the packages and the check level.</summary>
 internal static class Compiler
 {
     public static readonly ImmutableArray<DiagnosticAnalyzer> Analyzers =
@@ -27,8 +27,9 @@ internal static class Compiler
     public static async Task<(Assembly Program, ImmutableArray<string> Findings)> CompileAsync(
         IEnumerable<KeyValuePair<string, string>> files, bool runAnalyzers, CancellationToken cancellationToken)
     {
-        var (program, generated) = Generate(files, cancellationToken);
-        var analyzed = runAnalyzers ? await program.WithAnalyzers(Analyzers).GetAnalyzerDiagnosticsAsync(cancellationToken) : [];
+        var (program, generated) = Generate(files, cancellationToken, NewestLevel.Provider);
+        var analysis = program.WithAnalyzers(Analyzers, new AnalyzerOptions([], NewestLevel.Provider));
+        var analyzed = runAnalyzers ? await analysis.GetAnalyzerDiagnosticsAsync(cancellationToken) : [];
 
         using var image = new MemoryStream();
         var emitted = program.Emit(image, cancellationToken: cancellationToken);
@@ -43,17 +44,17 @@ internal static class Compiler
 
     /// <returns>The files, one with the implicit usings, and then the generated ones; and what the generator reports.</returns>
     public static (Compilation Program, ImmutableArray<Diagnostic> Findings) Generate(
-        IEnumerable<KeyValuePair<string, string>> files, CancellationToken cancellationToken)
+        IEnumerable<KeyValuePair<string, string>> files, CancellationToken cancellationToken, AnalyzerConfigOptionsProvider? project = null)
     {
-        var options = new CSharpParseOptions(LanguageVersion.Latest);
+        var options = new CSharpParseOptions(LanguageVersion.Latest).WithFeatures([new("FileBasedProgram", "true")]);
         var compilation = CSharpCompilation.Create(
             "Program",
-            files.Append(KeyValuePair.Create("ImplicitUsings.cs", Platform.ImplicitUsings))
+            files.Append(KeyValuePair.Create("ImplicitUsings.cs", Platform.ImplicitUsings + NewestLevel.Usings))
                 .Select(file => CSharpSyntaxTree.ParseText(file.Value, options, file.Key, System.Text.Encoding.UTF8, cancellationToken)),
             Platform.References,
             new CSharpCompilationOptions(OutputKind.ConsoleApplication, nullableContextOptions: NullableContextOptions.Enable)
                 .WithSpecificDiagnosticOptions([new("CS1701", ReportDiagnostic.Suppress), new("CS1702", ReportDiagnostic.Suppress)]));
-        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: options)
+        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: options, optionsProvider: project)
             .RunGeneratorsAndUpdateCompilation(compilation, out var program, out var generated, cancellationToken);
         return (program, generated);
     }

@@ -12,15 +12,15 @@ public sealed partial class ShownCodeTests
     public async Task The_example_of_the_readme_compiles_and_gives_its_warning_with_a_clock()
     {
         var blocks = BlocksOf("README.md");
-        var (declarations, program, fault, warning, fix) = (blocks[0], blocks[1], blocks[2], blocks[3], blocks[4]);
+        var (program, fault, warning, fix) = (blocks[0], blocks[1], blocks[2], blocks[3]);
 
-        Assert.Empty(await FindingsOfAsync(declarations));
-        var findings = await FindingsOfAsync(declarations.Replace(fix, fault, StringComparison.Ordinal));
+        Assert.Empty(await FindingsOfAsync(program));
+        var findings = await FindingsOfAsync(program.Replace(fix, fault, StringComparison.Ordinal));
         Assert.Equal(warning.ReplaceLineEndings(" ").TrimEnd(), Assert.Single(findings));
         Assert.DoesNotContain(blocks.SelectMany(static block => block.Split('\n')), static line => line.Length > 100);
 
         async Task<IEnumerable<string>> FindingsOfAsync(string poll) =>
-            (await Compiler.CompileAsync([new("Poll.cs", poll), new("Program.cs", program)], runAnalyzers: true, Cancel)).Findings;
+            (await Compiler.CompileAsync([new("poll.cs", poll)], runAnalyzers: true, Cancel)).Findings;
     }
 
     [Fact]
@@ -32,6 +32,14 @@ public sealed partial class ShownCodeTests
 
         Assert.Equal(5, blocks.Count);
         Assert.All(blocks.Skip(1), excerpt => Assert.Contains(Flatten(excerpt), generated, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_schema_transformer_of_the_guide_is_the_tested_one()
+    {
+        var shown = BlocksOf("docs/how-to/web-api.md")
+            .Single(static block => block.Contains("class ValueSchemas", StringComparison.Ordinal));
+        Assert.EndsWith(shown, Repository.Read("tests/Scuttlegen.AspNetCore.Tests/WebApi/ValueSchemas.cs"), StringComparison.Ordinal);
     }
 
     internal static List<string> BlocksOf(string page) =>

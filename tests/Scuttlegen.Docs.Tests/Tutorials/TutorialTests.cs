@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using Scuttlegen.Tests.Shared;
 using Xunit;
 
@@ -57,16 +56,18 @@ public sealed class TutorialTests : IDisposable
     }
 
     [Fact]
+    public void Each_tutorial_sets_the_check_level_or_begins_with_a_template() => Assert.All(
+        Repository.Find("docs/tutorials", "*.md"),
+        static page => Assert.Matches($"<ScuttlegenCheckLevel>{NewestLevel.Number}<|\ndotnet new scuttlegen ", Repository.Read(page)));
+
+    [Fact]
     public async Task The_readme_counts_the_votes_of_peers_that_meet_come_later_or_are_offline()
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         timeout.CancelAfter(Patience);
         await using var nats = await NatsServer.StartAsync("jetstream { store_dir: \".\" }");
-        var blocks = ShownCodeTests.BlocksOf("README.md");
-        var files = ImmutableSortedDictionary.Create<string, string>(StringComparer.Ordinal)
-            .Add("Poll.cs", blocks[0])
-            .Add("Program.cs", blocks[1].Replace("nats://127.0.0.1:4222", nats.Url, StringComparison.Ordinal));
-        var (program, _) = await Compiler.CompileAsync(files, runAnalyzers: false, timeout.Token);
+        var poll = ShownCodeTests.BlocksOf("README.md")[0].Replace("nats://127.0.0.1:4222", nats.Url, StringComparison.Ordinal);
+        var (program, _) = await Compiler.CompileAsync([new("poll.cs", poll)], runAnalyzers: false, timeout.Token);
         await VoteAsync(2, "ann", "bob");
         await VoteAsync(3, "cat");
         await nats.StopAsync();
