@@ -23,7 +23,7 @@ internal sealed class WorkerProject(Packages packages, string folder, bool isNat
             private static ShoppingList Migrate(FormerList former) => new(former.Items, former.Access);
         }
 
-        public sealed record FormerList(ImmutableSortedSet<string> Items, AccessControl Access);
+        public sealed record FormerList(ImmutableSortedDictionary<string, int> Items, AccessControl Access);
         """;
 
     private readonly string _project = Path.Combine(folder, "Shopping", "Shopping");
@@ -39,7 +39,7 @@ internal sealed class WorkerProject(Packages packages, string folder, bool isNat
         Replace("Program.cs", "var settings =", Clock);
         Replace("Program.cs", "PeerName =", "TimeProvider = clock, PeerName =");
         Replace("Program.cs", "app.Run();", Endpoints);
-        Replace("ShoppingList.cs", "<string> Items)", "<string> Items, AccessControl Access)");
+        Replace("ShoppingList.cs", "int> Items)", "int> Items, AccessControl Access)");
         Replace("ShoppingList.cs", "(StringComparer.Ordinal))", "(StringComparer.Ordinal), AccessControl.Initial)");
         return await PublishAsync("first");
     }

@@ -8,7 +8,7 @@ public sealed class ShoppingListTests
     public void An_item_is_on_the_list_until_it_is_bought()
     {
         var list = ShoppingRules.Add(ShoppingList.Initial, new ItemAdded("milk"));
-        Assert.Equal(["milk"], list.Items);
+        Assert.Equal(["milk"], list.Items.Keys);
         Assert.Empty(ShoppingRules.Buy(list, new ItemBought("milk")).Items);
     }
 
@@ -22,7 +22,19 @@ public sealed class ShoppingListTests
         network.Dispatch(0, new ItemBought("milk"));
         network.Dispatch(1, new ItemAdded("bread"));
         network.Settle();
-        Assert.Equal(["bread"], network[0].Items);
+        Assert.Equal(["bread"], network[0].Items.Keys);
+    }
+
+    [Fact]
+    public void If_two_increase_an_amount_at_once_both_count()
+    {
+        var network = new SimulatedNetwork<ShoppingStore, ShoppingList>(peers: 2);
+        network.Dispatch(0, new ItemAdded("milk"));
+        network.Settle();
+        network.Dispatch(0, new ItemIncreased("milk"));
+        network.Dispatch(1, new ItemIncreased("milk"));
+        network.Settle();
+        Assert.Equal(3, network[0].Items["milk"]);
     }
 
     /// <summary>

@@ -8,17 +8,19 @@ namespace Shopping;
 [GossipAction("item.added")]
 public sealed partial record ItemAdded(string Name);
 
+[GossipAction("item.increased")]
+public sealed partial record ItemIncreased(string Name);
+
 [GossipAction("item.bought")]
 public sealed partial record ItemBought(string Name);
 
-/// <summary>The state: what everybody sees.</summary>
-public sealed record ShoppingList(ImmutableSortedSet<string> Items)
+/// <summary>The state, which everybody sees: the amount of each item.</summary>
+public sealed record ShoppingList(ImmutableSortedDictionary<string, int> Items)
 {
-    public static ShoppingList Initial { get; } = new(ImmutableSortedSet.Create<string>(StringComparer.Ordinal));
+    public static ShoppingList Initial { get; } = new(ImmutableSortedDictionary.Create<string, int>(StringComparer.Ordinal));
 }
 
 /// <summary>Computes the next state. Each peer runs these methods itself, so they use nothing but their arguments.</summary>
-/// <remarks>To change one element of a list, call Update: <c>items.Update(it => it.Id == id, it => it with { Count = 2 })</c>.</remarks>
 public static class ShoppingRules
 {
     /// <summary>An update whose guard returns false changes nothing, on any peer.</summary>
@@ -26,7 +28,13 @@ public static class ShoppingRules
     public static bool HasName(ShoppingList list, ItemAdded action) => action.Name.Length is > 0 and <= 100;
 
     [Reducer]
-    public static ShoppingList Add(ShoppingList list, ItemAdded action) => list with { Items = list.Items.Add(action.Name) };
+    public static ShoppingList Add(ShoppingList list, ItemAdded action) =>
+        list.Items.ContainsKey(action.Name) ? list : list with { Items = list.Items.Add(action.Name, 1) };
+
+    /// <summary>Update changes one element, and nothing if somebody has bought the item meanwhile.</summary>
+    [Reducer]
+    public static ShoppingList Increase(ShoppingList list, ItemIncreased action) =>
+        list with { Items = list.Items.Update(action.Name, amount => amount + 1) };
 
     [Reducer]
     public static ShoppingList Buy(ShoppingList list, ItemBought action) => list with { Items = list.Items.Remove(action.Name) };

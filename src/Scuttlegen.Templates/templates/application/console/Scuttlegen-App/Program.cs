@@ -15,12 +15,13 @@ await using var store = await ShoppingStore.OpenAsync(o => Connect(o)
     .UseSqlite($"data/{name}.db")                                    // keeps the log in a file
     .UseEd25519($"data/{name}.key"));                                // signs what you write
 
-Console.WriteLine("Write \"milk\" to add milk, \"-milk\" when it is bought, and nothing to leave.");
+Console.WriteLine("Write \"milk\" to add milk, \"+milk\" for one more, \"-milk\" when it is bought, and nothing to leave.");
 using var subscription = store.Subscribe(Show);                      // after each change, here or elsewhere
 Show(store.State);
 while (Console.ReadLine() is { Length: > 0 } line)
 {
     if (line[0] == '-') await store.DispatchAsync(new ItemBought(line[1..].Trim()));
+    else if (line[0] == '+') await store.DispatchAsync(new ItemIncreased(line[1..].Trim()));
     else await store.DispatchAsync(new ItemAdded(line.Trim()));
 }
 
@@ -33,4 +34,5 @@ StoreOptions Connect(StoreOptions options) => others switch
     [var address, ..] => options.UseTcp(dial: [address]),
 };
 
-static void Show(ShoppingList list) => Console.WriteLine($"To buy: {string.Join(", ", list.Items)}");
+static void Show(ShoppingList list) =>
+    Console.WriteLine($"To buy: {string.Join(", ", list.Items.Select(item => $"{item.Key} ({item.Value})"))}");

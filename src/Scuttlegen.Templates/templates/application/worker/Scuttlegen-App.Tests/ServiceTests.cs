@@ -45,6 +45,16 @@ public sealed class ServiceTests : IDisposable
     }
 
     [Fact]
+    public async Task A_request_increases_an_amount()
+    {
+        await using var service = new Service(this);
+        var client = service.CreateClient();
+        (await client.PutAsync("/items/milk", null, Cancel)).EnsureSuccessStatusCode();
+        (await client.PostAsync("/amounts/milk", null, Cancel)).EnsureSuccessStatusCode();
+        Assert.Equal("""{"milk":2}""", await client.GetStringAsync("/amounts", Cancel));
+    }
+
+    [Fact]
     public async Task An_item_that_the_guard_refuses_is_an_error()
     {
         await using var service = new Service(this);

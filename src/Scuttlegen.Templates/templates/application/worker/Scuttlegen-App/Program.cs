@@ -70,9 +70,11 @@ app.MapGet("/alive", IResult () => app.Services.GetRegisteredStores().All(IsAliv
 
 // Add authorization before you open these to others.
 // Declare return types: the generator of endpoints cannot see the generated members of the store.
-app.MapGet("/items", string[] (ShoppingStore store) => [.. store.State.Items]);
+app.MapGet("/items", string[] (ShoppingStore store) => [.. store.State.Items.Keys]);
 app.MapPut("/items/{name}", Task<IResult> (string name) => WriteAsync(new ItemAdded(name)));
 app.MapDelete("/items/{name}", Task<IResult> (string name) => WriteAsync(new ItemBought(name)));
+app.MapGet("/amounts", IReadOnlyDictionary<string, int> (ShoppingStore store) => store.State.Items);
+app.MapPost("/amounts/{name}", Task<IResult> (string name) => WriteAsync(new ItemIncreased(name)));
 app.Run();
 
 // Answers 422 if a guard refuses the action, for example because this peer has no role.
@@ -96,4 +98,5 @@ static Task ExplainAsync(HttpContext http, HealthReport report)
 [JsonSourceGenerationOptions(System.Text.Json.JsonSerializerDefaults.Web, Converters = [typeof(CrdtValueJsonConverter)])]
 [JsonSerializable(typeof(Microsoft.AspNetCore.Mvc.ProblemDetails))]
 [JsonSerializable(typeof(string[]))]
+[JsonSerializable(typeof(IReadOnlyDictionary<string, int>))]
 internal sealed partial class ApiJson : JsonSerializerContext;
