@@ -53,7 +53,7 @@ internal static class KeyChase
         return found;
     }
 
-    /// <summary>What a variable's value is taken from, if the variable gets only a part of that.</summary>
+    /// <summary>The value from which a deconstruction, a call, a loop or a pattern sets a variable.</summary>
     private static IOperation? SourceOf(IOperation? given) => given switch
     {
         IAssignmentOperation assignment => assignment.Value,

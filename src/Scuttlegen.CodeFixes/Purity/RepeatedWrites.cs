@@ -46,13 +46,14 @@ internal static class RepeatedWrites
             return at;
         }
 
-        if (choice.Else is not null || at == 0 || !Repeats(lines[at - 1], last) || !CanWaitFor(shorter, last))
+        var followsSameWrite = at > 0 && Repeats(lines[at - 1], last);
+        if (choice.Else is not null || !followsSameWrite || !CanWaitFor(shorter, last))
             return null;
         (lines[at - 1], lines[at]) = (shorter, moved);
         return at - 1;
     }
 
-    // state = write-back; if (…) { card = card with { … }; state = write-back; }
+    /// <summary>Whether a write-back before an <c>if</c> may move behind it, which only copies and never reads the target.</summary>
     private static bool CanWaitFor(IfStatementSyntax choice, StatementSyntax write) =>
         ((BlockSyntax)choice.Statement).Statements.All(line => IsUnrelatedCopy(line, write))
         && !choice.Condition.DescendantNodesAndSelf().Any(Sharing.IsAssigned)
@@ -72,8 +73,11 @@ internal static class RepeatedWrites
             return false;
         if (write.Right is IdentifierNameSyntax || StoredBy(write.Right) is not { } stored)
             return false;
-        var owners = write.DescendantNodes().OfType<SimpleLambdaExpressionSyntax>().Select(static lambda => lambda.Parameter);
-        return !owners.Append<SyntaxNode>(write.Left).Any(owner => Uses(stored, owner) || HasKeyFrom(write, owner));
+
+        // The first write changes these, so a second one that reads them could store another value, or at another place.
+        var parameters = write.DescendantNodes().OfType<SimpleLambdaExpressionSyntax>().Select(static lambda => lambda.Parameter);
+        var changed = parameters.Append<SyntaxNode>(write.Left);
+        return !changed.Any(owner => Uses(stored, owner) || HasKeyFrom(write, owner));
     }
 
     /// <summary>The variable at the end of a chain of copies, each of which changes one member or element.</summary>

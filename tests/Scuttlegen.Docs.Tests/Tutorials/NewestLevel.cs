@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace Scuttlegen.Docs.Tests.Tutorials;
 
-/// <summary>What the compiler is told in a project that sets the check level, as the manual advises.</summary>
+/// <summary>The compiler's options in a project that sets the newest check level.</summary>
 internal sealed class NewestLevel : AnalyzerConfigOptions
 {
     public const string Number = "0.8";
