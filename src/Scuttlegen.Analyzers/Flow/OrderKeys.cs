@@ -144,5 +144,8 @@ internal static class OrderKeys
     /// <c>guest.GuestId</c>. A name is not: two guests may share it; nor is the id of another object.</summary>
     public static bool IsIdentifier(IOperation? expression) =>
         MemberUse.Strip(expression) is IMemberReferenceOperation { Instance.Type: { } owner, Member.Name: var name }
-        && (name is "Id" or "ID" or "Key" or "Guid" or "Slug" or "Sku" or "Stamp" or "Dot" || name == owner.Name + "Id");
+        && IsIdentifier(name, owner);
+
+    public static bool IsIdentifier(string member, ITypeSymbol owner) =>
+        member is "Id" or "ID" or "Key" or "Guid" or "Slug" or "Sku" or "Stamp" or "Dot" || member == owner.Name + "Id";
 }

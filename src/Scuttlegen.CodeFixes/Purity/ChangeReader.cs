@@ -63,8 +63,8 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
         if (SlotOf(Attempted(step.Target)) is not { } place)
             return false;
         var value = Narrow(place, $"{place.Text} {(step.Kind == OperationKind.Increment ? '+' : '-')} 1");
-        Result(place, step.IsPostfix ? place.Text : value);
-        return Apply(Set(place, value));
+        var result = Result(place, step.IsPostfix ? place.Text : value);
+        return Apply(Set(place, step.IsPostfix ? value : result));
     }
 
     private bool ChangeCollection(IInvocationOperation call)
@@ -331,7 +331,7 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
     private static string Narrow(Place place, string value) =>
         place.Type.SpecialType is >= SpecialType.System_Char and <= SpecialType.System_UInt16 ? $"({place.Type})({value})" : value;
 
-    private void Result(Place place, string value) => Result(place.Member?.Name ?? "value", value);
+    private string Result(Place place, string value) => Result(place.Member?.Name ?? "value", value);
 
     private string Result(string name, string value)
     {

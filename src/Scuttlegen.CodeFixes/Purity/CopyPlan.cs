@@ -50,6 +50,11 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
     /// <summary>A type that could not be copied, because the state may hold one of its objects twice.</summary>
     public ISymbol? HeldTwice => _heldTwice.FirstOrDefault(static known => known.Value).Key;
 
+    /// <summary>Code that would give another result once the copied classes are records.</summary>
+    public SyntaxNode? FindComparison() => Classes.Distinct<INamedTypeSymbol>(SymbolEqualityComparer.Default)
+        .Select(type => new ReferenceComparisons(type, compilation, cancellation).FindFirst())
+        .FirstOrDefault(static comparison => comparison is not null);
+
     public SemanticModel ModelOf(SyntaxTree tree) => Bodies.For(compilation).ModelOf(tree);
 
     public bool IsState(ITypeSymbol? type) => StateTypes.For(compilation).Contains(type);
@@ -172,6 +177,8 @@ internal sealed class CopyPlan(Compilation compilation, CancellationToken cancel
 
         // A record would make properties of a primary constructor's parameters.
         if (parts.Exists(static part => part.ParameterList is not null))
+            return null;
+        if (FindComparison() is not null)
             return null;
         return
         [

@@ -31,7 +31,8 @@ internal sealed class LongLines(string newLine)
             var outside = Layout.IndentationOf(original) + string.Concat(Enumerable.Repeat(Step, isEmbedded ? depth : depth - 1));
             var indentation = own.Length > 0 ? own : outside + Step;
             var wrapped = new LongLines(newLine).Wrap(line, indentation);
-            if (wrapped == line.ToString())
+            var overflows = isEmbedded && outside.Length + LengthWithHeader(line) >= MaxColumns;
+            if (wrapped == line.ToString() && !overflows)
                 return line;
             if (!isEmbedded)
                 return SyntaxFactory.ParseStatement(wrapped).WithTriviaFrom(line).WithLeadingTrivia(LeadingTriviaOf(line, indentation));
@@ -40,6 +41,12 @@ internal sealed class LongLines(string newLine)
             return SyntaxFactory.ParseStatement(block).WithTrailingTrivia(line.GetTrailingTrivia())
                 .WithAdditionalAnnotations(Formatter.Annotation);
         });
+    }
+
+    private static int LengthWithHeader(StatementSyntax line)
+    {
+        var header = line.Parent!.ToString().Substring(0, line.SpanStart - line.Parent.SpanStart);
+        return header.Split('\n').Last().TrimStart().Length + Conversions.Replace(line.ToString(), "").Length;
     }
 
     // If the formatter had to indent the statement, it would leave the lines of its arguments behind.

@@ -59,6 +59,7 @@ internal sealed class PlaceReader(CopyScope scope, SyntaxNode site, ISymbol? ali
     public static bool IsRepeatable(IOperation value) => value.DescendantsAndSelf().All(static part => part switch
     {
         IInvocationOperation { TargetMethod.ContainingType.Name: "String" or "Enumerable" or "Math" } => true,
+        IInvocationOperation { TargetMethod.ContainingType.Name: nameof(ImmutableArrayExtensions) } => true,
         IInvocationOperation { TargetMethod.Name: "ToString" or "Exists" or "IndexOf" or "FindIndex" or "GetValueOrDefault" } => true,
         IInvocationOperation call => call.TargetMethod.Name is "Equals" or "Contains" or "ContainsKey" or "Find" or "FindLast",
         _ => part is not (IAssignmentOperation or IIncrementOrDecrementOperation),

@@ -14,12 +14,26 @@ internal sealed class Searches(CopyScope scope)
     {
         for (var at = lines.Count - 2; at >= 0; at--)
         {
+            ReuseElement(lines, at);
             if (Read(lines[at], lines[at + 1]) is not { } search)
                 continue;
             scope.HasInlineSearch = true;
             if (!scope.CanUseUpdates || !JoinAsUpdate(search, lines, at))
                 lines[at + 1] = lines[at + 1].ReplaceNode(search.Call, Expression(search.AtIndex));
         }
+    }
+
+    // var bestIndex = list.IndexOf(list.MaxBy(key)!);
+    // var best = list.MaxBy(key);
+    private void ReuseElement(List<StatementSyntax> lines, int at)
+    {
+        var (first, second) = (lines[at], lines[at + 1]);
+        if (Declared(first) is not var (index, indexOf) || Declared(second) is not var (element, query))
+            return;
+        if (!scope.IsNewName(index) || indexOf.ArgumentList.Arguments is not [var searched] || searched.ToString() != $"{query}!")
+            return;
+        lines[at] = second.WithLeadingTrivia(first.GetLeadingTrivia());
+        lines[at + 1] = first.ReplaceNode(searched.Expression, Expression(element + "!")).WithLeadingTrivia(second.GetLeadingTrivia());
     }
 
     // var cardIndex = list.FindIndex(match);

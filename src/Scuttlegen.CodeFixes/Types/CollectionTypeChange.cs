@@ -89,7 +89,7 @@ internal sealed record CollectionTypeChange(string TypeName, ImmutableArray<Node
                     break;
                 case AssignmentExpressionSyntax { RawKind: (int)SyntaxKind.SimpleAssignmentExpression } assignment
                     when LastName(assignment.Left) == declared.Name && SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(assignment.Left, cancellation).Symbol, declared):
-                    yield return assignment.Right;
+                    yield return FallbackIn(assignment.Right, declared) ?? assignment.Right;
                     break;
                 case ArgumentSyntax argument when declaration is ParameterSyntax && ParameterOf(argument, model, cancellation)?.DeclaringSyntaxReferences is [var parameter] && parameter.GetSyntax(cancellation) == declaration:
                     yield return argument.Expression;
@@ -97,6 +97,10 @@ internal sealed record CollectionTypeChange(string TypeName, ImmutableArray<Node
             }
         }
     }
+
+    // In 'Tags = card.Tags ?? new List<string>()', only the fallback is a new value.
+    private static ExpressionSyntax? FallbackIn(ExpressionSyntax value, ISymbol declared) =>
+        value is BinaryExpressionSyntax { OperatorToken.Text: "??" } choice && LastName(choice.Left) == declared.Name ? choice.Right : null;
 
     private static string? LastName(ExpressionSyntax target) => target switch
     {

@@ -41,6 +41,8 @@ public sealed class NestedUpdateTests
     [Theory]
     [InlineData("s.Count++;", "CS8852", "return s with { Count = s.Count + 1 };")]
     [InlineData("s.Items.Add(new(a, false)); s.Count += a;", "SCUT4008", "{ Items = s.Items.Add(new(a, false)), Count = s.Count + a }")]
+    [InlineData("s.Items.Add(new(++s.Count, false));", "CS8852", "Count = count, Items = s.Items.Add(new(count, false))")]
+    [InlineData("var t = s.Items.Last(Is); t.Id = a;", "CS8852", "var tIndex = s.Items.LastIndexOf(t!);")]
     [InlineData("s.Map[a] = new(a, true);", "CS0200", "Map = s.Map.SetItem(a, new(a, true))")]
     [InlineData("s.Map[a].Done = true;", "CS8852", "Map = s.Map.UpdateExisting(a, todo => todo with { Done = true })")]
     [InlineData("s.Items[0].Done = !s.Items[0].Done;", "CS8852", "s.Items.UpdateAt(0, todo => todo with { Done = !todo.Done })")]
@@ -75,6 +77,34 @@ public sealed class NestedUpdateTests
         Assert.Contains(part, source, StringComparison.Ordinal);
         Assert.Equal(copies, source.Split(" s with").Length - 1);
         Assert.DoesNotContain(await program.FindWarningsAsync(), static found => found.Id.StartsWith("CS", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task An_element_that_is_searched_in_an_immutable_array_is_updated()
+    {
+        var source = Immutable.Replace("ImmutableList", "ImmutableArray").Replace("OTHER", "");
+        var program = CrdtProgram.Of(source.Replace("REDUCER", "var t = s.Items.First(Is); t.Id = a;"));
+        await program.ApplyFirstAsync("CS8852");
+        Assert.Contains("s.Items.UpdateExisting(Is, t =>", await program.ReadAsync(CrdtProgram.File), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_statement_that_no_longer_fits_behind_its_condition_gets_a_block()
+    {
+        var code = "\n        if (s.Items.Exists(todo => todo.Id == a && todo.Done) && s.Map.ContainsKey(a)) s.Map[a] = new(a, true);\n";
+        var program = CrdtProgram.Of(Immutable.Replace("REDUCER", code).Replace("OTHER", ""));
+        await program.ApplyFirstAsync("CS0200");
+        Assert.Matches(@"ContainsKey\(a\)\)\s+\{\s+s = s with", await program.ReadAsync(CrdtProgram.File));
+    }
+
+    [Fact]
+    public async Task A_list_that_is_created_on_first_use_becomes_immutable()
+    {
+        var source = Mutable.Replace("public Player? Current", "public List<int>? Tags { get; set; }\npublic Player? Current")
+            .Replace("g.Players[0].Score++;", "g.Tags ??= new List<int>(); g.Tags.Add(a);").Replace("OTHER", "");
+        var program = CrdtProgram.Of(source);
+        await program.AcceptEveryFixAsync();
+        Assert.Contains("ImmutableList<int>? Tags", await program.ReadAsync(CrdtProgram.File), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -144,6 +174,34 @@ public sealed class NestedUpdateTests
         Assert.StartsWith(
             "Make a changed copy",
             Assert.Single(await Game(code).OffersAsync(RuleIds.InputMutated)).Title, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("_ = g.Players[0] == g.Current;", "g.Players[0] == g.Current")]
+    [InlineData("g.Bench.RemoveAll(one =>\n one\n != g.Current);", "one != g.Current")]
+    [InlineData("_ = g.Players[0].Equals(g.Current);", "g.Players[0].Equals(g.Current)")]
+    [InlineData("_ = g.Players.IndexOf(g.Players[^1]);", "g.Players.IndexOf(g.Players[^1])")]
+    [InlineData("_ = g.Bench.Contains(new Player());", "g.Bench.Contains(new Player())")]
+    [InlineData("_ = g.Players.Distinct();", "g.Players.Distinct()")]
+    [InlineData("_ = new HashSet<Player>();", "HashSet<Player>")]
+    public async Task A_class_whose_objects_are_compared_does_not_become_a_record(string code, string comparison)
+    {
+        var program = Game(code);
+        await program.AcceptEveryFixAsync();
+        var source = await program.ReadAsync(CrdtProgram.File);
+        Assert.Contains("public class Player", source, StringComparison.Ordinal);
+        Assert.Contains($"records compare by value, so compare ids in '{comparison}'.", source, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "_ = g.Current == null || null != g.Current || g.Players[0].Score == g.Bench[0].Score;")]
+    [InlineData("", "_ = g.Players.Select(one => one.Score).Contains(1) && new Dictionary<int, Player>().ContainsKey(1);")]
+    [InlineData("public int Id { get; init; }", "_ = g.Players[0] == g.Current;")]
+    public async Task A_class_becomes_a_record_if_no_comparison_changes_its_result(string member, string code)
+    {
+        var program = CrdtProgram.Of(Mutable.Replace("public int Score", member + "public int Score").Replace("OTHER", code));
+        await program.ApplyFirstAsync(RuleIds.InputMutated);
+        Assert.Contains("public record Player", await program.ReadAsync(CrdtProgram.File), StringComparison.Ordinal);
+    }
 
     private static Application Game(string code) => CrdtProgram.Of(Mutable.Replace("OTHER", code));
 }
