@@ -31,6 +31,9 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, M
     private readonly ConcurrentDictionary<object, (PeerId Key, SignedInUser User, Action Drop)> _seats = [];
     private readonly Failures<PeerId, Exception> _failures = new(host.Time, new Backoff(RetryAfter, RetryAfter));
 
+    // Keys that an operator wants checked again. Ending their pauses would not do: a running check may still fail, and begin a new one.
+    private readonly ConcurrentDictionary<PeerId, bool> _retried = [];
+
     // One change at a time, so that an older answer never overwrites a newer one.
     private readonly SemaphoreSlim _turn = new(1);
 
@@ -55,8 +58,11 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, M
 
     public void Retry()
     {
-        _failures.EndPauses();
-        foreach (var (key, _) in _failures.All) gate.Ask(key);
+        foreach (var (key, _) in _failures.All)
+        {
+            _retried[key] = true;
+            gate.Ask(key);
+        }
     }
 
     public Task<bool> SkipAsync(string key, CancellationToken cancellationToken) => Task.FromResult(false);
@@ -120,7 +126,8 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, M
     {
         await foreach (var key in gate.ReadAskedAsync(stop).ConfigureAwait(false))
         {
-            if (!_failures.IsDue(key)) continue;
+            var isRetried = _retried.TryRemove(key, out _);
+            if (!isRetried && !_failures.IsDue(key)) continue;
             try
             {
                 Volatile.Write(ref _checkingSince, host.Time.GetUtcNow().UtcTicks);

@@ -138,10 +138,22 @@ public sealed class RoomLifeTests : HostWithClock
 
         Assert.False(gate.MayConfirm(ann));
         await Waiting.UntilAsync(() => gate.MayConfirm(bob));
+
+        // The next check fails only after the operator has asked for a retry.
+        using var retried = new ManualResetEventSlim();
+        var running = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Company.Access[("ann", Room)] = () =>
+        {
+            running.TrySetResult();
+            retried.Wait(Soon);
+            throw new IOException();
+        };
         Time.Advance(TimeSpan.FromMinutes(5));
+        await running.Task.WaitAsync(Soon);
         await Company.HealthSaysAsync("Authorize fails");
         Company.Access.Clear();
         await Host.RetryAsync(Room, Soon);
+        retried.Set();
         await Waiting.UntilAsync(() => gate.MayConfirm(ann));
         await Company.HealthSaysAsync("Healthy");
 
