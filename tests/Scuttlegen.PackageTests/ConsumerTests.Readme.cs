@@ -12,17 +12,17 @@ public sealed partial class ConsumerTests
         var program = readme.Split("```csharp\n")[1].Split("```")[0].Replace("nats://127.0.0.1:4222", nats.Url, StringComparison.Ordinal);
 
         await consumers.WriteAsync("poll", "poll.cs", program);
-        Assert.DoesNotContain("warning", await VoteAsync(), StringComparison.Ordinal);
-        Assert.Contains("Votes: 1", await VoteAsync(), StringComparison.Ordinal);
+        Assert.DoesNotContain("warning", await VoteAsync("Votes: 1"), StringComparison.Ordinal);
 
         var withClock = program.Replace("context.Timestamp", "DateTimeOffset.UtcNow", StringComparison.Ordinal);
         await consumers.WriteAsync("poll", "poll.cs", withClock);
-        Assert.Contains("warning SCUT1001", await VoteAsync(), StringComparison.Ordinal);
+        Assert.Contains("warning SCUT1001", await VoteAsync("Votes: 2"), StringComparison.Ordinal);
 
-        async Task<string> VoteAsync()
+        async Task<string> VoteAsync(string count)
         {
-            var run = await consumers.DotnetAsync("poll", "run", "poll.cs", "--", "ann");
+            var run = await consumers.RunUntilAsync(count, "poll", "run", "poll.cs", "--", "ann");
             Assert.True(run.ExitCode == 0, run.Output);
+            Assert.Contains(count, run.Output, StringComparison.Ordinal);
             return run.Output;
         }
     }

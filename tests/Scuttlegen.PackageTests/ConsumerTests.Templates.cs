@@ -14,7 +14,7 @@ public sealed partial class ConsumerTests
         Assert.True(consumers.IsBuilt(tests), consumers.Output);
         var run = await consumers.RunAsync(tests);
         Assert.True(run.ExitCode == 0, run.Output);
-        var total = kind switch { "worker" => 7, "offline" => 6, _ => 4 };
+        var total = kind switch { "worker" => 9, "offline" => 6, _ => 5 };
         Assert.Contains($"Total: {total}, Errors: 0, Failed: 0", run.Output, StringComparison.Ordinal);
     }
 

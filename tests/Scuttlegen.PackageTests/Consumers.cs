@@ -81,6 +81,10 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
     /// <summary>Runs a command of the SDK in a consumer's folder.</summary>
     public Task<CommandResult> DotnetAsync(string consumer, params string[] arguments) => Dotnet.RunAsync(FolderOf(consumer), Variables(), arguments);
 
+    /// <inheritdoc cref="Dotnet.RunUntilAsync"/>
+    public Task<CommandResult> RunUntilAsync(string awaited, string consumer, params string[] arguments) =>
+        Dotnet.RunUntilAsync(awaited, FolderOf(consumer), Variables(), arguments);
+
     /// <summary>A file of a consumer as it is now.</summary>
     public Task<string> ReadAsync(string consumer, string file) => File.ReadAllTextAsync(Path.Combine(FolderOf(consumer), file));
 

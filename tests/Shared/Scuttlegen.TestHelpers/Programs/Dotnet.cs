@@ -19,9 +19,15 @@ public static class Dotnet
     public static Task<CommandResult> RunAsync(string folder, IReadOnlyDictionary<string, string> variables, params string[] arguments) =>
         RunAsync(Host, folder, variables, arguments);
 
+    /// <summary>Runs a program that waits for a line, and ends its input once it has printed <paramref name="awaited"/>.</summary>
+    public static Task<CommandResult> RunUntilAsync(
+        string awaited, string folder, IReadOnlyDictionary<string, string> variables, string[] arguments) =>
+        RunAsync(Host, folder, variables, arguments, awaited);
+
     /// <returns>The exit code, and standard output and standard error as one text.</returns>
     /// <exception cref="TimeoutException">It took longer than any machine should; it was ended.</exception>
-    public static async Task<CommandResult> RunAsync(string program, string folder, IReadOnlyDictionary<string, string> variables, string[] arguments)
+    public static async Task<CommandResult> RunAsync(
+        string program, string folder, IReadOnlyDictionary<string, string> variables, string[] arguments, string? awaited = null)
     {
         var start = new ProcessStartInfo(program, arguments)
         {
@@ -48,7 +54,7 @@ public static class Dotnet
         process.OutputDataReceived += Gather;
         process.ErrorDataReceived += Gather;
         process.Start();
-        process.StandardInput.Close();
+        if (awaited is null) process.StandardInput.Close();
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         try
@@ -66,6 +72,7 @@ public static class Dotnet
         void Gather(object sender, DataReceivedEventArgs line)
         {
             lock (output) output.AppendLine(line.Data);
+            if (awaited is not null && line.Data == awaited) process.StandardInput.Close();
         }
 
         string Text()
