@@ -14,7 +14,7 @@ internal sealed class Searches(CopyScope scope)
     {
         for (var at = lines.Count - 2; at >= 0; at--)
         {
-            ReuseElement(lines, at);
+            lines[at + 1] = WithoutRepeatedQuery(lines[at], lines[at + 1]);
             if (Read(lines[at], lines[at + 1]) is not { } search)
                 continue;
             scope.HasInlineSearch = true;
@@ -25,15 +25,18 @@ internal sealed class Searches(CopyScope scope)
 
     // var bestIndex = list.IndexOf(list.MaxBy(key)!);
     // var best = list.MaxBy(key);
-    private void ReuseElement(List<StatementSyntax> lines, int at)
+    private StatementSyntax WithoutRepeatedQuery(StatementSyntax first, StatementSyntax second)
     {
-        var (first, second) = (lines[at], lines[at + 1]);
-        if (Declared(first) is not var (index, indexOf) || Declared(second) is not var (element, query))
-            return;
-        if (!scope.IsNewName(index) || indexOf.ArgumentList.Arguments is not [var searched] || searched.ToString() != $"{query}!")
-            return;
-        lines[at] = second.WithLeadingTrivia(first.GetLeadingTrivia());
-        lines[at + 1] = first.ReplaceNode(searched.Expression, Expression(element + "!")).WithLeadingTrivia(second.GetLeadingTrivia());
+        if (Declared(first) is not var (index, indexOf) || !scope.IsNewName(index) || second is not LocalDeclarationStatementSyntax)
+            return second;
+        var query = second.DescendantNodes().OfType<InvocationExpressionSyntax>().FirstOrDefault();
+        if (query is null || indexOf.Expression is not MemberAccessExpressionSyntax access)
+            return second;
+        if (indexOf.ArgumentList.ToString() != $"({query}!)")
+            return second;
+        var list = access.Expression.ToString().Replace(".ToList()", "");
+        var search = new Search(index, query, list, Throws: Casing.NameOf(query)?.ToString() is "First" or "Last" or "Single");
+        return second.ReplaceNode(query, Expression(search.AtIndex));
     }
 
     // var cardIndex = list.FindIndex(match);
