@@ -54,6 +54,9 @@ internal sealed class CopyLines(SyntaxTrivia newLine, Searches? searches = null)
     /// <summary>New lines, followed by what remains of the old statement. Its comments stay around them.</summary>
     public List<StatementSyntax> InPlaceOf(StatementSyntax old, List<string> lines, SyntaxNode? rest)
     {
+        // Behind the last of several lines, a comment would seem to describe the write-back.
+        if (rest is null && lines.Count > 1 && old.GetTrailingTrivia().Any(IsComment))
+            old = old.WithLeadingTrivia(CommentsOf(old, SyntaxFactory.EmptyStatement())).WithTrailingTrivia(newLine);
         var all = lines.ConvertAll(line => Parse(line, old));
         if (rest is not null)
             all.Add((StatementSyntax)rest.WithLeadingTrivia(Layout.IndentationOf(old)));

@@ -99,6 +99,15 @@ public sealed class NestedUpdateTests
     }
 
     [Fact]
+    public async Task A_comment_stays_with_its_change_and_not_with_the_write_back()
+    {
+        var code = "\n        var t = s.Map[a];\n        t.Id = 10; // welcome bonus\n        s.Count = t.Id;\n";
+        var program = CrdtProgram.Of(Immutable.Replace("REDUCER", code).Replace("OTHER", ""));
+        await program.ApplyFirstAsync("CS8852");
+        Assert.Contains("// welcome bonus\n        t = t with", await program.ReadAsync(CrdtProgram.File), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_list_that_is_created_on_first_use_becomes_immutable()
     {
         var source = Mutable.Replace("public Player? Current", "public List<int>? Tags { get; set; }\npublic Player? Current")
