@@ -98,7 +98,9 @@ internal sealed partial class BodyReader(Bodies bodies, bool stopsAtObstacle, Ca
                 Touch(place, TouchKind.Join, flag ? Join.Or : Join.And, site);
                 break;
             case Value.Independent:
-                Obstruct(guard is null ? $"it overwrites {place}, so the order of updates matters" : $"whether it changes {place} depends on the state, at {Text(guard)}", guard ?? site);
+                Obstruct(guard is null
+                    ? $"it overwrites {place}, so the order of updates matters"
+                    : $"whether it changes {place} depends on the state, at {Text(guard)}", guard ?? site);
                 Touch(place, TouchKind.Write, default, site);
                 break;
             default:

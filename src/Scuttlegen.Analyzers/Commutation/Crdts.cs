@@ -33,7 +33,8 @@ internal static class Crdts
     /// <summary>The contract of every CRDT, also of a user's, is that merges commute.</summary>
     public static bool IsMerge(IMethodSymbol method) =>
         method is { Name: "Merge" or "MergeDelta", Parameters.Length: 1, IsStatic: false }
-        && method.ContainingType.AllInterfaces.Any(static contract => contract.Name is "ICrdt" or "IDeltaCrdt" && CrdtTypes.IsInLibrary(contract));
+        && method.ContainingType.AllInterfaces
+            .Any(static contract => contract.Name is "ICrdt" or "IDeltaCrdt" && CrdtTypes.IsInLibrary(contract));
 
     /// <summary>The family of an operation; <see langword="null"/> if it is no join.</summary>
     /// <param name="method">The operation.</param>

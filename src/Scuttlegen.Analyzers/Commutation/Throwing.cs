@@ -85,7 +85,8 @@ internal static class Throwing
             return false;
         if (type.TypeKind == TypeKind.Enum)
             return name is not ("ToString" or "HasFlag" or "CompareTo");
-        if (CrdtTypes.IsInLibrary(type) && name is not ("Decrement" or "Transfer" or "Increment" or "get_Item") && !(name == "Add" && type.Name.Contains("Counter")))
+        if (CrdtTypes.IsInLibrary(type) && name is not ("Decrement" or "Transfer" or "Increment" or "get_Item")
+            && !(name == "Add" && type.Name.Contains("Counter")))
             return false;
         if (!Safe.TryGetValue(type.Name, out var members))
             return true;

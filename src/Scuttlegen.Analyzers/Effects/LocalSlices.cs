@@ -12,7 +12,8 @@ internal sealed class LocalSlices
     /// <summary>The local slice that using <paramref name="member"/> reads or writes, if any.</summary>
     public IPropertySymbol? TouchedBy(ISymbol member) => member switch
     {
-        IMethodSymbol { IsStatic: false, AssociatedSymbol: IPropertySymbol { OriginalDefinition: var property } } => _locals.GetOrAdd(property, Attributes.IsLocalSlice) ? property : null,
+        IMethodSymbol { IsStatic: false, AssociatedSymbol: IPropertySymbol { OriginalDefinition: var property } } =>
+            _locals.GetOrAdd(property, Attributes.IsLocalSlice) ? property : null,
 
         // A new state has other local slices than the one before; a copy, which `with` makes, has the same.
         IMethodSymbol { MethodKind: MethodKind.Constructor } constructor when !Bodies.IsCopyConstructor(constructor) => FirstOf(constructor.ContainingType),
@@ -30,5 +31,6 @@ internal sealed class LocalSlices
 
     private IPropertySymbol? FirstOf(INamedTypeSymbol? type) => type is null
         ? null
-        : _firstOf.GetOrAdd(type.OriginalDefinition, static key => key.GetMembers().OfType<IPropertySymbol>().FirstOrDefault(Attributes.IsLocalSlice));
+        : _firstOf.GetOrAdd(type.OriginalDefinition,
+            static key => key.GetMembers().OfType<IPropertySymbol>().FirstOrDefault(Attributes.IsLocalSlice));
 }

@@ -145,7 +145,8 @@ internal sealed class FlowTypes(Bodies bodies, Apis apis, Statics statics, Dispa
 
     /// <summary>Whether it keeps its elements in the order of a comparer.</summary>
     public static bool IsSorted(ITypeSymbol? type) => type is INamedTypeSymbol { Name: var name } named
-        && (KnownCollections.IsSorted(name) || (name is "Builder" or "KeyCollection" or "ValueCollection" && IsSorted(named.ContainingType)));
+        && (KnownCollections.IsSorted(name)
+            || (name is "Builder" or "KeyCollection" or "ValueCollection" && IsSorted(named.ContainingType)));
 
     /// <summary>Whether a set or map keeps one entry for each key, so that only what is entered matters, not when.</summary>
     public bool IsKeyed(ITypeSymbol? type) => IsHashed(type) || IsSorted(type);

@@ -175,7 +175,8 @@ internal sealed class SelfComparison
         { SpecialType: not SpecialType.None and not SpecialType.System_Nullable_T } primitive => primitive.IsValueType || primitive.SpecialType == SpecialType.System_String,
         { TypeKind: TypeKind.Enum } => true,
         // Of the platform's own types those that are numbers, names and times; vectors and matrices hold floating-point numbers, spans and immutable arrays ask for identity.
-        INamedTypeSymbol type when Namespaces.IsOfDotNet(type) => type.Name is "Guid" or "DateTimeOffset" or "DateOnly" or "TimeOnly" or "TimeSpan" or "Int128" or "UInt128" or "BigInteger" or "Rune" or "Index" or "Version",
+        INamedTypeSymbol type when Namespaces.IsOfDotNet(type) => type.Name is "Guid" or "DateTimeOffset" or "DateOnly"
+            or "TimeOnly" or "TimeSpan" or "Int128" or "UInt128" or "BigInteger" or "Rune" or "Index" or "Version",
         _ => binary.OperatorMethod is { ContainingType.SpecialType: SpecialType.None } method && IsExactOperator(method),
     };
 

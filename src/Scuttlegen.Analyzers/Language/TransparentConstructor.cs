@@ -92,5 +92,6 @@ internal static class TransparentConstructor
             && MemberUse.Strip(otherwise) is IThrowOperation
             ? MemberUse.Strip(demanded) : MemberUse.Strip(value);
 
-    private static bool IsPlace(ISymbol member) => member is IFieldSymbol || (member is IPropertySymbol property && AutoProperties.HasNoBodies(property));
+    private static bool IsPlace(ISymbol member) =>
+        member is IFieldSymbol || (member is IPropertySymbol property && AutoProperties.HasNoBodies(property));
 }

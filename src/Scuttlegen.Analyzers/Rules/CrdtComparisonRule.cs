@@ -36,7 +36,8 @@ public sealed class CrdtComparisonRule : DiagnosticAnalyzer
             if (!CrdtTypes.AreIn(start.Compilation) || EntryPoints.For(start.Compilation) is not { } entries)
                 return;
             // By syntax, and looked at more closely where it may be: or every body of the program would be turned into operations for this rule.
-            start.RegisterSyntaxNodeAction(node => AnalyzeOperator(node, entries), SyntaxKind.EqualsExpression, SyntaxKind.NotEqualsExpression);
+            start.RegisterSyntaxNodeAction(
+                node => AnalyzeOperator(node, entries), SyntaxKind.EqualsExpression, SyntaxKind.NotEqualsExpression);
             start.RegisterSyntaxNodeAction(node => AnalyzeCall(node, entries), SyntaxKind.InvocationExpression);
         });
     }
@@ -66,14 +67,16 @@ public sealed class CrdtComparisonRule : DiagnosticAnalyzer
             Compare(context, left.Value, right.Value, entries, isMeant: true);
     }
 
-    private static void Compare(SyntaxNodeAnalysisContext context, IOperation left, IOperation right, EntryPoints entries, bool isMeant = false)
+    private static void Compare(
+        SyntaxNodeAnalysisContext context, IOperation left, IOperation right, EntryPoints entries, bool isMeant = false)
     {
         isMeant |= IsCast(left) || IsCast(right);
         var (one, other) = (Unconverted(left).Type, Unconverted(right).Type);
         if (one is not { IsValueType: false } || other is not { IsValueType: false } || !CrdtTypes.IsCrdt(one) || !CrdtTypes.IsCrdt(other))
             return;
         // A CRDT's own code may well ask first whether it is given itself, and a view whether it has to be drawn again.
-        if (CrdtTypes.IsCrdt(context.ContainingSymbol?.ContainingType) || (isMeant && !(context.ContainingSymbol is IMethodSymbol method && entries.KindOf(method) is not null)))
+        if (CrdtTypes.IsCrdt(context.ContainingSymbol?.ContainingType)
+            || (isMeant && !(context.ContainingSymbol is IMethodSymbol method && entries.KindOf(method) is not null)))
             return;
         context.Report(Diagnostic.Create(Descriptor, context.Node.GetLocation(), one.ToDisplayString(SymbolDisplayFormat.MinimallyQualifiedFormat)));
     }

@@ -60,7 +60,8 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
         var replaced = new List<(ISymbol, IOperation)>();
         foreach (var each in initializer.Initializers)
         {
-            if (each is ISimpleAssignmentOperation { Target: IMemberReferenceOperation { Member: var member, Type: var type }, Value: var value } && CrdtTypes.IsCrdt(type) && IsForeign(member, value, frame, reading))
+            if (each is ISimpleAssignmentOperation { Target: IMemberReferenceOperation { Member: var member, Type: var type }, Value: var value }
+                && CrdtTypes.IsCrdt(type) && IsForeign(member, value, frame, reading))
                 replaced.Add((member, value));
         }
 
@@ -85,7 +86,8 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
                 continue;
             foreach (var argument in creation.Arguments)
             {
-                if (argument is { ArgumentKind: ArgumentKind.Explicit, Parameter: { } parameter } && CrdtTypes.IsCrdt(parameter.Type) && MemberOf(state.Type, parameter) is { } member
+                if (argument is { ArgumentKind: ArgumentKind.Explicit, Parameter: { } parameter } && CrdtTypes.IsCrdt(parameter.Type)
+                    && MemberOf(state.Type, parameter) is { } member
                     && IsForeign(member, argument.Value, inner, reading))
                     reading.Report(argument.Value, inner, member);
             }

@@ -37,7 +37,8 @@ public sealed class CrdtStateMemberRule : DiagnosticAnalyzer
     private static void AnalyzeMember(SymbolAnalysisContext context)
     {
         var member = context.Symbol;
-        if (!CrdtTypes.IsState(member.ContainingType) || Storage.TypeOf(member) is not { TypeKind: not TypeKind.Error } type || Storage.IsLocalSlice(member))
+        if (!CrdtTypes.IsState(member.ContainingType) || Storage.TypeOf(member) is not { TypeKind: not TypeKind.Error } type
+            || Storage.IsLocalSlice(member))
             return;
         if (!CrdtTypes.IsCrdt(type) && !CrdtTypes.IsState(type))
         {

@@ -35,7 +35,8 @@ internal sealed class DroppedResultRule() : ReducerRule(Descriptor, needsCrdts: 
     private static bool ReturnsCopy(IInvocationOperation call, Frame frame, Reading reading)
     {
         var inputs = call.Arguments.Select(static argument => argument.Value).Append(call.Instance).OfType<IOperation>();
-        return inputs.Any(input => SymbolEqualityComparer.Default.Equals(input.Type, call.Type) && reading.RootsOf(input, frame).HasFlag(Roots.State))
+        return inputs.Any(input =>
+            SymbolEqualityComparer.Default.Equals(input.Type, call.Type) && reading.RootsOf(input, frame).HasFlag(Roots.State))
             && call.Arguments.All(static argument => argument.Parameter?.RefKind is not (RefKind.Ref or RefKind.Out))
             && reading.SourcesOf(call, frame).Exists(source => source.Operation is IWithOperation or IObjectCreationOperation
                 || (source.Operation is IInvocationOperation inner && IsPure(inner.TargetMethod, inner)));

@@ -63,7 +63,8 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
         var callees = ValueReader.For(context.Compilation).Callees;
         var readings = rules
             .Where(rule => rule.Concerns(kind))
-            .Select(rule => (Rule: rule, Reading: new ReducerRule.Reading(context, rule.SupportedDiagnostic, $"{kind.Word} '{method.Name}'")))
+            .Select(rule =>
+                (Rule: rule, Reading: new ReducerRule.Reading(context, rule.SupportedDiagnostic, $"{kind.Word} '{method.Name}'")))
             .ToList();
         var pass = new Pass(Pass.Oldest);
         var root = new VisitedFrame();

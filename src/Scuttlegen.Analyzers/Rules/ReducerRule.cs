@@ -48,7 +48,8 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
 
         public CancellationToken Cancellation => context.CancellationToken;
 
-        public List<(IOperation Operation, Frame Frame)> SourcesOf(IOperation value, Frame frame) => _values.SourcesOf(value, frame, Cancellation);
+        public List<(IOperation Operation, Frame Frame)> SourcesOf(IOperation value, Frame frame) =>
+            _values.SourcesOf(value, frame, Cancellation);
 
         public Roots RootsOf(IOperation value, Frame frame) => _values.RootsOf(value, frame, Cancellation);
 

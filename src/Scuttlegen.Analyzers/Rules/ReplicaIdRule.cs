@@ -24,7 +24,8 @@ internal sealed class ReplicaIdRule() : ReducerRule(Descriptor, needsCrdts: true
     public override void Visit(IOperation operation, Frame frame, Reading reading)
     {
         // Only mutators write under a name; everything else may ask about anybody's.
-        if (operation is not IInvocationOperation { TargetMethod: var method } call || !CrdtTypes.IsMutation(method.ReturnType) || !CrdtTypes.IsCrdt(method.ContainingType))
+        if (operation is not IInvocationOperation { TargetMethod: var method } call
+            || !CrdtTypes.IsMutation(method.ReturnType) || !CrdtTypes.IsCrdt(method.ContainingType))
             return;
         foreach (var argument in call.Arguments)
         {

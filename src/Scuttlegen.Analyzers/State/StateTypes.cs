@@ -151,7 +151,8 @@ internal sealed class StateTypes
         }
     }
 
-    private bool IsLocal(ITypeSymbol action) => Names.MayUse(action, Attributes.LocalAction) && Attributes.Has(action, Attributes.LocalAction);
+    private bool IsLocal(ITypeSymbol action) =>
+        Names.MayUse(action, Attributes.LocalAction) && Attributes.Has(action, Attributes.LocalAction);
 
     // Apply(Paid action, Account state): the generator reports this order. Until it is mended, do not take the action for a state.
     private static bool HasStateLast(IMethodSymbol reducer) =>

@@ -33,7 +33,8 @@ internal sealed class Body
         Returned = returned.ToImmutable();
         // Only who has to know where a value comes from asks what locals are given: of most bodies nobody does.
         _locals = new(FindGiven);
-        _mentions = new(() => Operations.Where(static one => VariableOf(one) is not null).ToLookup(VariableOf, SymbolEqualityComparer.Default));
+        _mentions = new(() => Operations.Where(static one => VariableOf(one) is not null)
+            .ToLookup(VariableOf, SymbolEqualityComparer.Default));
     }
 
     public ImmutableArray<IOperation> Operations { get; }
@@ -51,7 +52,8 @@ internal sealed class Body
     public static Body Around(IOperation operation) => ByRoot.GetValue(operation.Root(), static root => new Body([root]));
 
     /// <summary>The places that read or assign a local or parameter.</summary>
-    public IEnumerable<IOperation> UsesOf(ISymbol variable) => _mentions.Value[variable].Where(static use => use is not IVariableDeclaratorOperation);
+    public IEnumerable<IOperation> UsesOf(ISymbol variable) =>
+        _mentions.Value[variable].Where(static use => use is not IVariableDeclaratorOperation);
 
     /// <summary>The declarator of a variable, and the assignments, increments and <c>ref</c> or <c>out</c> arguments that write it.</summary>
     public IEnumerable<IOperation> WritesOf(ISymbol variable) => _mentions.Value[variable]
@@ -75,7 +77,8 @@ internal sealed class Body
     /// <summary>One value of a local. Not whole: a part of it, an element of it, or what a call with it has written.</summary>
     public readonly record struct Given(IOperation Value, bool IsWhole, bool IsDeclaration = false);
 
-    private static ISymbol? VariableOf(IOperation operation) => (operation as IVariableDeclaratorOperation)?.Symbol ?? Locals.NamedBy(operation);
+    private static ISymbol? VariableOf(IOperation operation) =>
+        (operation as IVariableDeclaratorOperation)?.Symbol ?? Locals.NamedBy(operation);
 
     public static bool Mentions(IOperation value, ILocalSymbol local) =>
         value.DescendantsAndSelf().Any(operation => operation is ILocalReferenceOperation reference && SymbolEqualityComparer.Default.Equals(reference.Local, local));
@@ -164,7 +167,9 @@ internal sealed class Body
             if (values is ITupleOperation tuple && tuple.Elements.Length == parts.Elements.Length)
                 AddDeconstructed(part, tuple.Elements[index], whole, locals);
             else if (Target(part) is { } local)
-                Add(locals, local, new Given(index == 0 && CrdtTypes.IsMutation(values.Type) ? values : whole, IsWhole: index == 0 && CrdtTypes.IsMutation(values.Type)));
+                Add(locals, local, new Given(
+                    index == 0 && CrdtTypes.IsMutation(values.Type) ? values : whole,
+                    IsWhole: index == 0 && CrdtTypes.IsMutation(values.Type)));
         }
     }
 

@@ -56,7 +56,8 @@ internal sealed record Frame(IMethodSymbol Method, Body Body, Pass Pass)
     };
 
     /// <summary>Whether this frame or one of its callers runs the method.</summary>
-    public bool Runs(IMethodSymbol candidate) => SymbolEqualityComparer.Default.Equals(Method, candidate) || Caller?.Runs(candidate) == true;
+    public bool Runs(IMethodSymbol candidate) =>
+        SymbolEqualityComparer.Default.Equals(Method, candidate) || Caller?.Runs(candidate) == true;
 
     /// <summary>The frame in which a variable or local function is declared. A lambda or local function may have captured it.</summary>
     public Frame Declaring(ISymbol symbol) => Outer is null || Holds(symbol) ? this : Outer.Declaring(symbol);
@@ -70,7 +71,8 @@ internal sealed record Frame(IMethodSymbol Method, Body Body, Pass Pass)
             return null;
         if (Callback is not null)
             return parameter.Ordinal == 0 ? Callback.Seed : null;
-        return Arguments.FirstOrDefault(given => given.ArgumentKind != ArgumentKind.ParamArray && given.Parameter?.Ordinal == parameter.Ordinal)
+        return Arguments
+            .FirstOrDefault(given => given.ArgumentKind != ArgumentKind.ParamArray && given.Parameter?.Ordinal == parameter.Ordinal)
             ?.Value;
     }
 

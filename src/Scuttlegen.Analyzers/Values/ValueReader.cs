@@ -67,7 +67,8 @@ internal sealed class ValueReader
             case IConditionalAccessInstanceOperation:
                 Collect(ConditionalReceiverOf(value), frame, sources, seen, cancellation);
                 break;
-            case ILocalReferenceOperation { Local: var local } when frame.Declaring(local) is var owner && owner.Body.GivenTo(local) is { Count: > 0 } given:
+            case ILocalReferenceOperation { Local: var local }
+                when frame.Declaring(local) is var owner && owner.Body.GivenTo(local) is { Count: > 0 } given:
                 foreach (var each in given)
                 {
                     if (each.IsWhole)
@@ -107,7 +108,9 @@ internal sealed class ValueReader
     private List<(IOperation Result, Frame Callee)>? ResultsOf(IOperation call, Frame frame, CancellationToken cancellation)
     {
         List<(IOperation, Frame)>? results = null;
-        foreach (var callee in Callback.FoldIn(call) is { } fold ? Callees.Of(fold, frame, cancellation) : Callees.Of(call, frame, cancellation))
+        foreach (var callee in Callback.FoldIn(call) is { } fold
+            ? Callees.Of(fold, frame, cancellation)
+            : Callees.Of(call, frame, cancellation))
         {
             foreach (var result in callee.Body.Returned)
                 (results ??= []).Add((result, callee));

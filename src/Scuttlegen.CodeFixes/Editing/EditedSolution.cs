@@ -44,7 +44,8 @@ internal static class EditedSolution
         Project project, IReadOnlyCollection<NodeEdit> edits, IReadOnlyCollection<string> names, CancellationToken cancellation) =>
         ApplyCheckedAsync(
             project, edits, names,
-            [model => ErrorsIn(model, cancellation), model => OtherErrorsIn(model, cancellation), model => LostChanges.In(model, names, cancellation)],
+            [model => ErrorsIn(model, cancellation), model => OtherErrorsIn(model, cancellation),
+                model => LostChanges.In(model, names, cancellation)],
             cancellation);
 
     private static async Task<Solution?> ApplyCheckedAsync(

@@ -12,7 +12,8 @@ internal static class BroughtMembers
     {
         var reducers = new List<ReducerModel>();
         var guards = new List<GuardModel>();
-        var types = new HashSet<ITypeSymbol>(StoreSymbols.SlicesOf(state, store, compilation).Select(slice => slice.Type), SymbolEqualityComparer.Default) { state };
+        var types = new HashSet<ITypeSymbol>(
+            StoreSymbols.SlicesOf(state, store, compilation).Select(slice => slice.Type), SymbolEqualityComparer.Default) { state };
         foreach (var type in types.OfType<INamedTypeSymbol>().Where(type => !TypeNames.Assembly(type).IsPlatform && !SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, compilation.Assembly)))
         {
             // Whether its source can be seen differs from an editor to a build, and its module's version tells all that the source could.

@@ -91,8 +91,10 @@ internal static class CrdtStateExtractor
         return member switch
         {
             IMethodSymbol { AssociatedSymbol: null } method =>
-                (Operations.Contains(method.Name) && method.Parameters.Length == 1) || method.ExplicitInterfaceImplementations.Any(i => CrdtTypes.IsImplemented(i.ContainingType)),
-            IPropertySymbol property => Operations.Contains(property.Name) || property.ExplicitInterfaceImplementations.Any(i => CrdtTypes.IsImplemented(i.ContainingType)),
+                (Operations.Contains(method.Name) && method.Parameters.Length == 1)
+                    || method.ExplicitInterfaceImplementations.Any(i => CrdtTypes.IsImplemented(i.ContainingType)),
+            IPropertySymbol property => Operations.Contains(property.Name)
+                || property.ExplicitInterfaceImplementations.Any(i => CrdtTypes.IsImplemented(i.ContainingType)),
             IMethodSymbol => false,
             _ => Operations.Contains(member.Name),
         };

@@ -142,7 +142,8 @@ internal sealed class IdentityExtractor(INamedTypeSymbol within, Compilation com
     private List<(string Name, ITypeSymbol Type)>? DataOf(INamedTypeSymbol type)
     {
         // What other assemblies declare may change with them.
-        foreach (var part in type.WithBases().TakeWhile(static one => one.SpecialType is not (SpecialType.System_Object or SpecialType.System_ValueType)))
+        foreach (var part in type.WithBases()
+            .TakeWhile(static one => one.SpecialType is not (SpecialType.System_Object or SpecialType.System_ValueType)))
         {
             if (!SymbolEqualityComparer.Default.Equals(part.ContainingAssembly, compilation.Assembly) || part.GetMembers().Any(IsImplementedElsewhere)) return null;
         }

@@ -102,7 +102,8 @@ internal sealed class UnionShape
     private Fault? JudgeCase(INamedTypeSymbol type)
     {
         if (type.IsAbstract) return Of(type, "is abstract", "name the types that derive from it instead");
-        if (!type.IsSealed) return Of(type, "is not sealed, so members of a derived class would not be sent", $"declare '{type.Name}' sealed");
+        if (!type.IsSealed)
+            return Of(type, "is not sealed, so members of a derived class would not be sent", $"declare '{type.Name}' sealed");
         if (type.IsFileLocal || !_compilation.IsSymbolAccessibleWithin(type, _within))
             return Of(type, "cannot be reached by generated code", $"make '{type.Name}' internal or public");
         return null;
@@ -117,7 +118,9 @@ internal sealed class UnionShape
     private static Fault Of(INamedTypeSymbol type, string reason, string wayOut) => new($"its case '{type.Name}' {reason}", wayOut);
 
     private bool DerivesFromUnion(INamedTypeSymbol type) =>
-        _union.TypeKind == TypeKind.Interface ? type.AllInterfaces.Contains(_union, SymbolEqualityComparer.Default) : type.DerivesFrom(_union);
+        _union.TypeKind == TypeKind.Interface
+            ? type.AllInterfaces.Contains(_union, SymbolEqualityComparer.Default)
+            : type.DerivesFrom(_union);
 
     // Which of the union's declarations a case stands in; those of another assembly have but one order.
     private SyntaxNode? PartOf(INamedTypeSymbol type)

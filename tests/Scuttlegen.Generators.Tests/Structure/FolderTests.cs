@@ -201,7 +201,8 @@ public sealed class FolderTests
     private static IEnumerable<string> Files() =>
         Folders().SelectMany(static folder => Directory.GetFiles(folder, "*.cs", SearchOption.AllDirectories));
 
-    private static IEnumerable<string> Folders() => Layers.SelectMany(static layer => Directory.GetDirectories(Path.Combine(Runtime, layer)));
+    private static IEnumerable<string> Folders() =>
+        Layers.SelectMany(static layer => Directory.GetDirectories(Path.Combine(Runtime, layer)));
 
     /// <summary>Each name of a type, and where that is declared, if in the runtime. Also each use of a member of the replica.</summary>
     private static IEnumerable<Use> Find()
