@@ -45,6 +45,10 @@ public sealed class WebRuleTests
         [Scuttlegen.GossipAction] record Ordered([Range(1, 9)] int Amount); // SCUT0051
         [Scuttlegen.GossipAction] record Named([property: Required] string Name); // SCUT0051
         [Scuttlegen.GossipAction] record Shown([Display(Name = "Day"), DataType(DataType.Date)] string Day);
+        [Scuttlegen.GossipAction] record Billed(System.Collections.Generic.List<Line[]> Lines); // SCUT0051
+        [Scuttlegen.GossipAction] record Stocked(Product Product);
+        [Scuttlegen.Tables.Row] record Product([Required] string Name);
+        record Line([Required] string Sku, [Range(1, 9)] int Amount);
         record Form([Required] string Name); // AddValidation
         """;
 
@@ -110,8 +114,8 @@ public sealed class WebRuleTests
         Assert.Equal(left, (await FindAsync($"{Responses}{Converter} void {setup}() {{ }} }}")).Count());
 
     [Theory]
-    [InlineData("Ordered", 1)]
-    [InlineData("Shown", 2)]
+    [InlineData("Ordered", 2)]
+    [InlineData("Shown", 3)]
     public async Task A_controller_validates_only_the_actions_that_it_takes(string taken, int left)
     {
         var controller = $"[Microsoft.AspNetCore.Mvc.ApiController] class Api {{ void Post({taken} action) {{ }} }}";
