@@ -73,6 +73,7 @@ public class SimulationTests
     [InlineData(5520276, nameof(Extras.Cuts))]
     [InlineData(1230107335, nameof(Extras.Cuts))]
     [InlineData(84205167, "Unloading, Copies, Cuts")]
+    [InlineData(1391486488, "Unloading, Copies, Cuts")]
     public void A_seed_that_once_failed_passes(int seed, string extras) =>
         Assert.Null(Runs.Run(seed, Enum.Parse<Extras>(extras), trace: null, out _));
 

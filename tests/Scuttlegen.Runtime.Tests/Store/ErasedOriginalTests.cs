@@ -261,6 +261,42 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
         Assert.Equal(4, restarted.State.Notes.Count);
     }
 
+    [Fact]
+    public async Task Pruned_updates_that_come_back_to_prove_a_longer_branch_are_reported()
+    {
+        var copy = new PlainStorage();
+        await using var box = await OpenAsync(_boxDisk, _network.Connect());
+        await WriteAsync(box, "hello");
+        await CopyAsync(box, copy);
+        await WriteAsync(box, "other");
+        var shortBranch = await _boxDisk.ReadAsync(Cancel).ToListAsync(Cancel);
+        await EraseAsync(box);
+
+        await using (var twin = await OpenAsync(copy, transport: null))
+        {
+            await WriteAsync(twin, Secret);
+            await WriteAsync(twin, "beyond the pruned part");
+        }
+
+        var elsewhere = new InMemoryNetwork();
+        var witnessDisk = await CreateDiskAsync(await copy.ReadAsync(Cancel).ToListAsync(Cancel));
+        await using (var first = await OpenAsync(witnessDisk, elsewhere.Connect(), keepsHistory: true))
+        {
+            await using var second = await OpenAsync(await CreateDiskAsync(shortBranch), elsewhere.Connect());
+            await Eventually.Holds(() => first.State.Notes.Count == 1);
+        }
+
+        await using var witness = await OpenAsync(witnessDisk, _network.Connect(), keepsHistory: true);
+        await Eventually.Holds(() => box.State.Notes.Count == 3);
+        await box.FlushAsync(Cancel);
+        Assert.Equal(1, await CountAsync(_boxDisk, Secret));
+        await Eventually.Holds(() => ReportsErasure(box));
+
+        await EraseAsync(box);
+        Assert.Equal(0, await CountAsync(_boxDisk, Secret));
+        Assert.False(ReportsErasure(box));
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
@@ -330,6 +366,15 @@ public sealed class ErasedOriginalTests : IAsyncDisposable
     {
         await store.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
         await store.FlushAsync(Cancel);
+    }
+
+    private static async Task<InMemoryFeedStorage> CreateDiskAsync(List<StoredBatch> batches)
+    {
+        var disk = new InMemoryFeedStorage();
+        await disk.OpenAsync(StoreId.Create("Ledger", ""), Cancel);
+        await disk.AppendAsync(batches, Cancel);
+        await disk.DisposeAsync();
+        return disk;
     }
 
     /// <summary>Lets the peer with the other disk erase while it has the last copy of the secret.</summary>

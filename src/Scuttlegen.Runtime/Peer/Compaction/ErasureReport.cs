@@ -47,7 +47,8 @@ internal sealed class ErasureReport(FeedSet feeds, FeedIntake intake, Func<Origi
     public void NoteKeptOriginals(Feed feed)
     {
         var beyondFeed = Originals.StoredOf(feed.Source).Where(batch => batch.Batch.Header.LastSequence > feed.LastSequence);
-        if (beyondFeed.Any(batch => Originals.IsCovered(feed.Source, batch))) AddKept(feed.Source);
+        var haveStayed = beyondFeed.Any(batch => Originals.IsCovered(feed.Source, batch));
+        if (haveStayed || Originals.StoredAgain.Contains(feed.Source)) AddKept(feed.Source);
     }
 
     /// <summary>Reports evidence that the snapshot lacks, even if it was written again.</summary>

@@ -34,6 +34,7 @@ internal sealed class EvidenceEraser(FeedSet feeds, FeedIntake intake, bool hasA
     public void NotePruning()
     {
         _hasPruned = true;
+        Originals.StoredAgain.Clear();
         report.Clear();
     }
 

@@ -49,7 +49,7 @@ internal sealed class Reissuer<TState>(
             var stamps = ImmutableArray.CreateBuilder<RestampedUpdate>();
             var oldest = feeds.Proofs.Of(source) is { } proof ? OldestBranch(proof) : [];
             ReportLeftBehind(source);
-            foreach (var batch in feeds.Evidence.Of(source))
+            foreach (var batch in ToReissue(source))
             {
                 if (own.Outbox.PendingBytes < MaxReissuedBytesPerTurn)
                     Reissue(source, batch, keepsPlace: oldest.Contains(batch.After.Prefix), stamps, now);
@@ -71,7 +71,7 @@ internal sealed class Reissuer<TState>(
         var stamps = sources.ToDictionary(static source => source, static _ => ImmutableArray.CreateBuilder<RestampedUpdate>());
         var oldest = stamps.Keys.SelectMany(source => OldestBranch(feeds.Proofs.Of(source)!)).ToHashSet();
         foreach (var source in stamps.Keys) ReportLeftBehind(source);
-        var batches = stamps.Keys.SelectMany(feeds.Evidence.Of, static (source, batch) => (source, batch));
+        var batches = stamps.Keys.SelectMany(ToReissue, static (source, batch) => (source, batch));
         foreach (var (source, batch) in batches.OrderBy(static item => item.batch.Batch.Header.BaseTime))
             Reissue(source, batch, oldest.Contains(batch.After.Prefix), stamps[source], now);
         foreach (var (source, written) in stamps.Where(static item => item.Value.Count > 0))
@@ -79,25 +79,29 @@ internal sealed class Reissuer<TState>(
     }
 
     /// <summary>
-    /// Reports the cut-off updates that will not be written again, and removes them from the evidence. These are the updates in the
-    /// forgotten part of the feed. The snapshot no longer lists the batches of that part, so nobody can tell whether it already contains
-    /// these updates.
+    /// Reports the cut-off updates that will not be written again. These are the updates in the forgotten part of the feed. The snapshot no
+    /// longer lists the batches of that part, so nobody can tell whether it already contains these updates. They stay in the evidence,
+    /// because a later batch of their branch cannot be taken without them.
     /// </summary>
     private void ReportLeftBehind(Source source)
     {
-        var forgotten = feeds.GetOrAdd(source).Covered?.Forgotten ?? 0;
+        var forgotten = LastForgottenOf(source);
         var left = feeds.Evidence.Of(source).Where(batch => batch.Batch.Header.FirstSequence <= forgotten).ToList();
         var entries = new List<LogEntry>();
         foreach (var batch in left.Where(batch => _leftBehind.Add(batch.After.Prefix)))
             timeline.Decoder.DecodeBatch(batch.Batch, source, feeds.GetOrAdd(source).Index, entries);
 
-        // A batch may begin in the forgotten part and end after it. Keep such a batch, because its later updates are written again.
+        // A batch may begin in the forgotten part and end after it. Its later updates are written again.
         entries.RemoveAll(entry => entry.Sequence > forgotten || ReferenceEquals(entry.Action, UnappliedCause.Confirmation));
-        feeds.Evidence.Remove(source, left.Where(batch => batch.Batch.Header.LastSequence <= forgotten));
         if (entries.Count == 0) return;
         output.Raise(new UpdatesLeftBehind(
             source, entries.Count, [.. entries.Where(entry => entry.Cause is null).Select(entry => entry.Action!)]));
     }
+
+    private IEnumerable<ChainedBatch> ToReissue(Source source) =>
+        feeds.Evidence.Of(source).Where(batch => batch.Batch.Header.LastSequence > LastForgottenOf(source));
+
+    private ulong LastForgottenOf(Source source) => feeds.GetOrAdd(source).Covered?.Forgotten ?? 0;
 
     /// <summary>Writes the updates of one cut-off batch again.</summary>
     /// <param name="source">The source that wrote the batch.</param>

@@ -17,6 +17,9 @@ internal sealed class PrunedOriginals(FeedSet feeds)
     private readonly Dictionary<Source, ILookup<ulong, CoveredReissue>> _reissued = [];
     private bool _isLogPruned;
 
+    /// <summary>The sources whose originals were stored since the last pruning, to prove a needed batch.</summary>
+    public HashSet<Source> StoredAgain { get; } = [];
+
     /// <summary>Whether this peer keeps the whole history, and so stores originals too.</summary>
     public bool AreKept { get; set; }
 
@@ -50,13 +53,15 @@ internal sealed class PrunedOriginals(FeedSet feeds)
         var unstored = _unstored[source];
         unstored[batch.After.Prefix] = batch;
 
-        var isOriginal = !AreKept && IsPruned(feeds.GetOrAdd(source)) && IsCovered(source, batch);
-        if (isOriginal && !FollowsNeeded(source, batch)) return [];
+        if (IsOriginal(batch) && !FollowsNeeded(source, batch)) return [];
 
         var branch = new List<ChainedBatch>();
         for (var hash = batch.After; unstored.Remove(hash.Prefix, out var link); hash = link.Before) branch.Add(link);
         branch.Reverse();
+        if (branch.Exists(IsOriginal)) StoredAgain.Add(source);
         return branch;
+
+        bool IsOriginal(ChainedBatch link) => !AreKept && IsPruned(feeds.GetOrAdd(source)) && IsCovered(source, link);
     }
 
     /// <summary>Finds the stored originals of a pruned feed that come neither before nor after a needed batch.</summary>
