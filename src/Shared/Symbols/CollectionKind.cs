@@ -17,7 +17,7 @@ internal enum CollectionShape
 /// <param name="Shape">How fixes address its elements.</param>
 internal sealed record CollectionKind(string Namespace, string MetadataName, CollectionShape Shape = CollectionShape.None)
 {
-    /// <summary>What a message advises to hold instead. Exactly those collections have it whose members can change them.</summary>
+    /// <summary>The replacement that messages recommend. It is set only for collections that can be changed in place.</summary>
     public string? Advice { get; init; }
 
     /// <summary>The immutable collection that a code fix puts in its place.</summary>

@@ -56,10 +56,10 @@ internal static class CrdtTypes
 
     public static bool IsLastWriterWins(ITypeSymbol? type) => type is { Name: "LWWRegister" or "LWWMap" } && IsInLibrary(type);
 
-    /// <summary>What a mutator returns: the new value and its delta.</summary>
+    /// <summary>Whether the type is the result of a mutator: a new value with its delta.</summary>
     public static bool IsMutation(ITypeSymbol? type) => type.Is(Namespace, "Mutation`2");
 
-    /// <summary>What an operation is told that its author had seen.</summary>
+    /// <summary>Whether the type records which changes an operation's author had seen.</summary>
     public static bool IsObservation(ITypeSymbol? type) =>
         type is { Name: "ObservedDots" or "Removal" or "Observation" or "Edit" } && IsInLibrary(type);
 
@@ -68,7 +68,7 @@ internal static class CrdtTypes
     private static INamedTypeSymbol? Implemented(ITypeSymbol type, string space, string name) => InterfacesOf(type)
         .FirstOrDefault(contract => contract.Is(space, name) && SymbolEqualityComparer.Default.Equals(contract.TypeArguments[0], type));
 
-    /// <summary>What a type implements; of a type parameter, what its constraints say.</summary>
+    /// <summary>The interfaces of a type. For a type parameter, they come from its constraints.</summary>
     private static ImmutableArray<INamedTypeSymbol> InterfacesOf(ITypeSymbol type) => type is ITypeParameterSymbol parameter
         ? [.. parameter.ConstraintTypes.OfType<INamedTypeSymbol>().SelectMany(static bound => bound.AllInterfaces.Add(bound))]
         : type.AllInterfaces;
