@@ -97,9 +97,9 @@ public sealed class ScheduledBackupTests : IDisposable
         for (int at; (at = bytes.AsSpan().IndexOf((byte[])[0x01, 0x23, 0x45, 0x67, 0x89])) >= 0;) bytes[at] ^= 1;
         await File.WriteAllBytesAsync(log, bytes, TestContext.Current.CancellationToken);
 
-        await using var open = await OpenAsync();
         _clock.DaysAhead = 1;
-        await CheckUntilAsync(() => open.Health.Problems is [{ Name: "backup" }]);
+        await using var open = await OpenAsync();
+        await Eventually.Holds(() => open.Health.Problems is [{ Name: "backup" }]);
         Assert.Equal(good, Files);
     }
 
