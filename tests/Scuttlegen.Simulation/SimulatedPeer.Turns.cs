@@ -139,7 +139,8 @@ internal sealed partial class SimulatedPeer
         Stored?.Invoke(output.Batches);
         var loaded = replica.Parts.Timeline.LoadedCount;
         var stored = _turns!.Stored();
-        if (replica.Parts.Timeline.LoadedCount < loaded) _world.See("updates unloaded");
+        if (replica.Parts.Timeline.LoadedCount < loaded)
+            _world.See(replica.Parts.Timeline.Reissues.HasOverrides ? "updates unloaded, with re-issues" : "updates unloaded");
         Acknowledge(stored.DurableCount, output.Batches);
         if (stored.Frames.Sum(item => (long)item.Frame.Length) > MaxBytesPerTurn)
             throw new InvalidOperationException($"{this} has more than {MaxBytesPerTurn} bytes to send at once.");

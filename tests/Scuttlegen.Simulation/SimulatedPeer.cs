@@ -241,23 +241,7 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     /// <summary>Creates the replica that a restart would give.</summary>
     public Replica<Board> Load(Random random, Func<ulong> newIncarnation)
     {
-        var replica = new Replica<Board>(
-            Table,
-            Store,
-            Disk.Self,
-            Options,
-            random,
-            newIncarnation,
-            IsSigned ? new TestSigner(Disk.Self.Peer) : null,
-            cipher: Cipher,
-            wallClock: Table.OrdersByClock ? () => WallClock : null)
-        {
-            MaxFrameBytes = MaxFrameBytes,
-            ReachesEveryPeer = ReachesEveryPeer,
-            MaxSourcesWithoutComparison = ComparesAlways ? 0 : 64,
-            DriverReplays = true,
-            WallClock = () => Math.Max(0, WallClock),
-        };
+        var replica = CreateReplica(random, newIncarnation);
         if (NotesCrashes && replica.Authority is { } authority)
             replica.With(Sync.Probation.LoadAsync(authority, Disk.Values, NullLogger.Instance, default).AsTask().GetAwaiter().GetResult());
         if (replica.Authority?.Confirmer.Probation is not null) _world.See("an authority on probation");
@@ -279,10 +263,14 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         }
 
         replica.Loaded();
+        if (!Table.HasAuthority && replica.Parts.Feeds.Proofs.Count > 0) CheckForkedOpening(replica);
         if (unloader is not null && replica.UpdateCount > 0 && replica.Parts.Timeline is { LoadedCount: 0, SavedCount: 0 })
             _world.See("an opening that keeps no update");
         if (_states is { HasState: true })
             _world.See(replica.Parts.Timeline.SavedCount > 0 ? "an opening from a saved state" : "a saved state that does not fit");
+        if (replica.Parts.Timeline is { Reissues.HasOverrides: true } timeline && timeline.LoadedCount < replica.UpdateCount)
+            _world.See(timeline.SavedCount > 0 ? "an opening from a saved state, with re-issues" : "a refold with re-issues");
+        if (later is not null && !replica.Parts.Feeds.Evidence.IsEmpty) _world.See("an opening that resumes its feeds, with evidence");
         if (replica.Parts.Timeline.Confirmed?.Folded is { SavedCount: 0 }) _world.See("a confirmed state folded again after an upgrade");
         return replica;
     }
@@ -352,6 +340,45 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     }
 
     public override string ToString() => Name;
+
+    private Replica<Board> CreateReplica(Random random, Func<ulong> newIncarnation) =>
+        new(
+            Table,
+            Store,
+            Disk.Self,
+            Options,
+            random,
+            newIncarnation,
+            IsSigned ? new TestSigner(Disk.Self.Peer) : null,
+            cipher: Cipher,
+            wallClock: Table.OrdersByClock ? () => WallClock : null)
+        {
+            MaxFrameBytes = MaxFrameBytes,
+            ReachesEveryPeer = ReachesEveryPeer,
+            MaxSourcesWithoutComparison = ComparesAlways ? 0 : 64,
+            DriverReplays = true,
+            WallClock = () => Math.Max(0, WallClock),
+        };
+
+    /// <summary>Checks that an opening of a forked log gives the same as one that reads all batches, and keeps all updates.</summary>
+    private void CheckForkedOpening(Replica<Board> opened)
+    {
+        var plain = CreateReplica(new Random(0), static () => 0);
+        if (Disk.Cut is { } cut) plain.LoadCut(cut);
+        foreach (var proof in Disk.Proofs) plain.LoadProof(proof);
+        foreach (var batch in plain.Cut is null ? Disk.Batches : Disk.BatchesAfterCut) plain.Load(batch);
+        plain.Loaded();
+
+        Require(plain.Parts.Feeds.DigestHash == opened.Parts.Feeds.DigestHash, "feeds");
+        Require(plain.EvidenceHash == opened.EvidenceHash, "evidence");
+        Require(plain.State.ToBytes().AsSpan().SequenceEqual(opened.State.ToBytes()), "values in its state");
+        Require(Describe(plain).SequenceEqual(Describe(opened)), "updates");
+
+        void Require(bool holds, string what) => Invariants.Require(holds, this, () => $"opens with other {what} than its disk gives");
+
+        static IEnumerable<(Stamp, ulong, string?)> Describe(Replica<Board> replica) =>
+            replica.GetHistory().Select(static update => (update.Stamp, update.Sequence, update.Kind));
+    }
 
     private HistoryUnloader<Board>? AddUnloader(Replica<Board> replica)
     {

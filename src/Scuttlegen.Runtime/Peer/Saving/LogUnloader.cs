@@ -80,10 +80,10 @@ internal sealed class LogUnloader<TState>(Replica<TState> replica, IBatchLookup 
     {
         replica.Context.Modules.OfType<StateSaver<TState>>().SingleOrDefault()?.Offer(taken, maxBytes);
 
-        // A saved state cannot tell which updates a fork repeats. Local actions would be applied to it a second time.
+        // Local actions would be applied to a saved state a second time.
         var timeline = replica.Parts.Timeline;
         if (replica.Order is not { } order || replica.Context.IsClosing) return;
-        if (timeline.Reissues.Any || replica.Parts.Feeds.Proofs.All.Any() || timeline.GetHistory().FindLocalActions().Count > 0) return;
+        if (timeline.HasForkWithAuthority || timeline.GetHistory().FindLocalActions().Count > 0) return;
         order.Resume(taken.State);
         order.RebuildAfterSaved();
     }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Gossip;
 using Scuttlegen.Wire;
@@ -110,10 +111,8 @@ internal sealed class StateSaver<TState> : Module
     /// </summary>
     /// <returns><see langword="null"/> if the replica has to load all batches.</returns>
     public IAsyncEnumerable<StoredBatch>? ReadNewBatches(CancellationToken cancellationToken) =>
-        _savedEnd is { } end
-        && Timeline.Saved is { } saved
-        && _replica.Parts.Intake.TryResume(saved.Feeds, saved.UnknownKinds, new StoredBatches(_lookup!.Read))
-            ? _lookup.ReadAfterAsync(end, cancellationToken)
+        _savedEnd is { } end && Timeline.Saved is { } saved && TryResume(saved, _lookup!.Read)
+            ? ReadAfterAsync(end, cancellationToken)
             : null;
 
     /// <summary>Does the same as <see cref="ReadNewBatches"/> for a storage that can only read all batches.</summary>
@@ -129,9 +128,7 @@ internal sealed class StateSaver<TState> : Module
             await pause().ConfigureAwait(false);
         }
 
-        var isResumed = packed.IsComplete
-            && _replica.Parts.Intake.TryResume(saved.Feeds, saved.UnknownKinds, new StoredBatches(packed.Read));
-        return isResumed ? ReadLaterAsync() : null;
+        return packed.IsComplete && TryResume(saved, packed.Read) ? ReadLaterAsync() : null;
 
         // ToAsyncEnumerable would add four iterators to a browser's download.
         async IAsyncEnumerable<StoredBatch> ReadLaterAsync()
@@ -164,6 +161,28 @@ internal sealed class StateSaver<TState> : Module
         _offeredBytes = 0;
         _isOff = isClosing;
         StartSaving(state, end);
+    }
+
+    private bool TryResume(SavedState<TState> saved, Func<Source, ulong, ulong, IReadOnlyList<StoredBatch>> read) =>
+        !Timeline.HasForkWithAuthority
+        && _replica.Parts.Intake.TryResume(saved.Feeds, saved.UnknownKinds, saved.Reissues, new StoredBatches(read));
+
+    /// <summary>Reads the batches after a place, and all that follow the outlines of forked feeds: no outline describes evidence.</summary>
+    private async IAsyncEnumerable<StoredBatch> ReadAfterAsync(long end, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        var feeds = _replica.Parts.Feeds;
+        var forked = new Dictionary<Source, ulong>();
+        foreach (var proof in feeds.Proofs.All) forked[proof.Source] = feeds.GetOrAdd(proof.Source).LastSequence;
+        await foreach (var batch in _lookup!.ReadAfterAsync(end, cancellationToken).ConfigureAwait(false))
+        {
+            var isReadBelow = forked.TryGetValue(batch.Source, out var last) && BatchHeader.ReadFirstSequence(batch.Header.Span) > last;
+            if (!isReadBelow) yield return batch;
+        }
+
+        foreach (var (source, last) in forked)
+        {
+            foreach (var batch in _lookup.Read(source, last + 1, WireLimits.MaxSequence)) yield return batch;
+        }
     }
 
     private void StartSaving(SavedState<TState> state, long? end) =>

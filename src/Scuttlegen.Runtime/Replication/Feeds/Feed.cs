@@ -142,14 +142,11 @@ internal sealed class Feed
         if (batch.Header.Key is { } key) (_keys ??= []).Add(key.Id);
     }
 
-    /// <summary>How much <see cref="Unload"/> would free. A forked feed stays in memory, because the storage has both branches.</summary>
-    public long LoadedBytes => IsFrozen ? 0 : _batches.LoadedBytes;
+    /// <summary>How much <see cref="Unload"/> would free.</summary>
+    public long LoadedBytes => _batches.LoadedBytes;
 
     /// <inheritdoc cref="BatchList.Unload"/>
-    public void Unload(StoredBatches storage)
-    {
-        if (!IsFrozen) _batches.Unload(Source, storage);
-    }
+    public void Unload(StoredBatches storage) => _batches.Unload(Source, storage);
 
     /// <summary>Describes the batches, so that a later opening can leave them in the storage.</summary>
     public FeedOutline Describe() => new(Source, LastSequence, Head, _batches.Describe(), [.. _signed], [.. _keys ?? []]);

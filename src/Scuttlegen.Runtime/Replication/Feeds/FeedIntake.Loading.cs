@@ -24,10 +24,11 @@ internal sealed partial class FeedIntake
     private ImmutableArray<FeedOutline> _resumed = [];
 
     /// <summary>
-    /// Whether the feeds hold every batch in the storage that the next opening could load. Only then may the next opening skip reading the
-    /// stored batches (<see cref="TryResume"/>). Otherwise it must read them all, to find those that are in no feed.
+    /// Whether each stored batch that the next opening could load is in its feed, or beyond the end of a frozen one. Only then may the next
+    /// opening skip reading the stored batches (<see cref="TryResume"/>). Otherwise it must read them all, to find the others.
     /// </summary>
-    public bool HoldsAllStored => !_hasIgnoredBatches && _feeds.Evidence.IsEmpty;
+    public bool HoldsAllStored =>
+        !_hasIgnoredBatches && _feeds.IsEvidenceBeyondEnds && !_rootless.Keys.Any(source => HasRootlessBranch(_feeds.GetOrAdd(source)));
 
     /// <inheritdoc cref="SourceQuotas.UnknownKinds"/>
     public ImmutableArray<(Source Source, string Kind)> UnknownKinds => _quotas.UnknownKinds;
@@ -40,17 +41,19 @@ internal sealed partial class FeedIntake
     /// </summary>
     /// <param name="feeds">The outlines of the feeds, from <see cref="FeedSet.Describe"/>.</param>
     /// <param name="unknownKinds">The kinds of actions that these feeds use and this version of the application does not know.</param>
+    /// <param name="reissues">The re-issues in these feeds. Their batches are read at once, and reported as changes.</param>
     /// <param name="storage">Reads the batches when they are needed.</param>
-    /// <returns>
-    /// <see langword="false"/> if all batches have to be loaded. That is so in three cases: a feed has forked, a feed is signed although
-    /// this store takes only unsigned updates, or a feed is unsigned although this store requires signatures.
-    /// </returns>
+    /// <returns><see langword="false"/> if all batches have to be loaded.</returns>
     public bool TryResume(
-        ImmutableArray<FeedOutline> feeds, ImmutableArray<(Source Source, string Kind)> unknownKinds, StoredBatches storage)
+        ImmutableArray<FeedOutline> feeds,
+        ImmutableArray<(Source Source, string Kind)> unknownKinds,
+        ImmutableArray<ReissueRun> reissues,
+        StoredBatches storage)
     {
-        if (_feeds.Proofs.All.Any() || feeds.Any(feed => feed.Signatures.IsEmpty == _feeds.Signatures.AreRequired)) return false;
+        if (!_feeds.IsEvidenceBeyondEnds || !feeds.All(_feeds.CanResume)) return false;
         _feeds.Resume(feeds, storage);
         _resumed = feeds;
+        foreach (var run in reissues) Changes.AddRange(_feeds.ReadReissues(run));
         foreach (var (source, kind) in unknownKinds) _quotas.NoteUnknown(source, kind);
         return true;
     }

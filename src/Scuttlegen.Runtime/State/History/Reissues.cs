@@ -37,11 +37,16 @@ internal sealed class Reissues
     // place if the re-issue has got that place, or null if the re-issue has no effect.
     private readonly Dictionary<(int Source, ulong Sequence), HistoryPlace?> _overrides = [];
 
-    // The updates that the history has to merge again or to remove. The next call of Judge adds to these sets, and returns them.
+    // The updates that the history has to merge again or to remove. Judge adds to these, and TakeChanges returns them.
     private HashSet<(int Source, ulong Sequence)> _toMerge = [];
-    private HashSet<(int Source, ulong Sequence)> _toRemove = [];
+    private List<HistoryPlace> _toRemove = [];
 
-    /// <summary>Whether anything has changed since the last call of <see cref="Judge"/>.</summary>
+    public Reissues() => Placement = new Placement(_overrides);
+
+    /// <summary>The present decisions. They change with those of this class.</summary>
+    public Placement Placement { get; }
+
+    /// <summary>Whether anything has changed since the last call of <see cref="TakeChanges"/>.</summary>
     public bool HasUnjudged => _unjudged.Count > 0 || _places.HasUnjudged || _toMerge.Count > 0 || _toRemove.Count > 0;
 
     /// <summary>Whether there are re-issues.</summary>
@@ -154,12 +159,45 @@ internal sealed class Reissues
         }
     }
 
-    /// <summary>Judges again all re-issues whose result may have changed since the last call.</summary>
+    /// <summary>Describes the re-issues up to a sequence of each source, for a saved state. Call <see cref="Judge"/> first.</summary>
+    public ImmutableArray<ReissueRun> Describe(Func<Source, ulong> lastSequence)
+    {
+        var described = FindAll(reissue => reissue.Sequence <= lastSequence(reissue.Stamp.Source));
+        described.Sort(static (one, other) => one.Reissue.Stamp.Source == other.Reissue.Stamp.Source
+            ? one.Reissue.Sequence.CompareTo(other.Reissue.Sequence)
+            : one.Reissue.Stamp.Source.CompareTo(other.Reissue.Stamp.Source));
+        var runs = new List<ReissueRun>();
+        foreach (var (_, reissue) in described)
+        {
+            var run = new ReissueRun(reissue.Stamp.Source, reissue.Sequence, reissue.Sequence, OutcomeOf(in reissue));
+            if (runs is [.., var last] && (last.Source, last.Last + 1, last.Outcome) == (run.Source, run.First, run.Outcome))
+                runs[^1] = last with { Last = run.Last };
+            else
+                runs.Add(run);
+        }
+
+        return [.. runs];
+    }
+
+    /// <summary>Notes that a saved state contains the re-issues up to a sequence of each source, at their present places.</summary>
+    public void NoteFolded(Func<int, ulong> lastSequence) =>
+        _toMerge.RemoveWhere(reissue => reissue.Sequence <= lastSequence(reissue.Source));
+
+    /// <summary>Judges the re-issues, and returns what has changed since the last call.</summary>
     /// <returns>
     /// <c>ToMerge</c>: the re-issues that the history must merge again, each identified by its own source and sequence. <c>ToRemove</c>:
     /// the places from which the history must remove an update, because a re-issue has lost the original's place there.
     /// </returns>
-    public (HashSet<(int Source, ulong Sequence)> ToMerge, HashSet<(int Source, ulong Sequence)> ToRemove) Judge(FeedSet feeds)
+    public (HashSet<(int Source, ulong Sequence)> ToMerge, List<HistoryPlace> ToRemove) TakeChanges(FeedSet feeds)
+    {
+        Judge(feeds);
+        var changes = (_toMerge, _toRemove);
+        (_toMerge, _toRemove) = ([], []);
+        return changes;
+    }
+
+    /// <summary>Judges again all re-issues whose result may have changed since the last call.</summary>
+    public void Judge(FeedSet feeds)
     {
         foreach (var origin in _unjudged)
         {
@@ -186,9 +224,12 @@ internal sealed class Reissues
 
         _unjudged.Clear();
         foreach (var (reissue, place) in _places.Judge(feeds)) SetPlace(in reissue, hasOverride: place is not null, place);
-        var changes = (_toMerge, _toRemove);
-        (_toMerge, _toRemove) = ([], []);
-        return changes;
+    }
+
+    private ReissueOutcome OutcomeOf(in Reissue reissue)
+    {
+        if (!_overrides.TryGetValue(reissue.Id, out var place)) return ReissueOutcome.Stays;
+        return place is null ? ReissueOutcome.Repeats : ReissueOutcome.Moves;
     }
 
     /// <summary>Notes the place of a re-issue. If the place has changed, the history must merge the re-issue again.</summary>
@@ -198,7 +239,7 @@ internal sealed class Reissues
     private void SetPlace(in Reissue reissue, bool hasOverride, HistoryPlace? place)
     {
         if (_overrides.TryGetValue(reissue.Id, out var before) == hasOverride && before == place) return;
-        if (before is { } vacated) _toRemove.Add(vacated.Id);
+        if (before is { } vacated) _toRemove.Add(vacated);
         if (hasOverride) _overrides[reissue.Id] = place;
         else _overrides.Remove(reissue.Id);
         _toMerge.Add(reissue.Id);
@@ -210,7 +251,7 @@ internal sealed class Reissues
     private void Forget(Origin origin, in Reissue reissue)
     {
         Remove(origin, in reissue);
-        if (_overrides.Remove(reissue.Id, out var place) && place is { } vacated) _toRemove.Add(vacated.Id);
+        if (_overrides.Remove(reissue.Id, out var place) && place is { } vacated) _toRemove.Add(vacated);
         _toMerge.Remove(reissue.Id);
     }
 

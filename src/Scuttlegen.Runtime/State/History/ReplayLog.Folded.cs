@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Scuttlegen.Runtime;
 
 namespace Scuttlegen;
@@ -40,17 +41,24 @@ internal sealed partial class ReplayLog<TState>
         return deepest;
     }
 
-    /// <summary>Whether a change may remove or alter any update. Updates that are not stored yet are never folded.</summary>
-    private static bool ConcernsAll(LogChange<TState> change) =>
-        change.ReplaysAll || (change.Removed is not null && !change.RemovesOnlyUnstored);
-
     /// <summary>Whether a change needs some of the folded updates.</summary>
-    private bool ConcernsFolded(LogChange<TState> change) =>
-        _folded is not null && (ConcernsAll(change) || change.Incoming.Exists(entry => _order.Compare(in entry, _folded.Last) < 0));
+    private bool ConcernsFolded(LogChange<TState> change) => _folded is not null && FindFirstConcerned(change) <= _folded.Last;
 
     /// <summary>Puts the folded updates that a change needs back into the log.</summary>
-    private void Unfold(LogChange<TState> change) =>
-        UnfoldAfter(ConcernsAll(change) ? null : _folded!.Before(_order.StampOf(InOrder(change.Incoming)[0])));
+    private void Unfold(LogChange<TState> change) => UnfoldAfter(_folded!.Before(FindFirstConcerned(change)));
+
+    /// <summary>The earliest stamp at which a change may add, remove or alter an update.</summary>
+    private Stamp FindFirstConcerned(LogChange<TState> change)
+    {
+        if (change.ReplaysAll) return default;
+        var first = new Stamp(change.Removed is null ? ulong.MaxValue : change.RemovesFrom, default);
+        foreach (ref readonly var entry in CollectionsMarshal.AsSpan(change.Incoming))
+        {
+            if (_order.Compare(in entry, first) < 0) first = _order.StampOf(in entry);
+        }
+
+        return first;
+    }
 
     /// <summary>Puts all folded updates back into the log, except those of <paramref name="kept"/>.</summary>
     private void UnfoldAfter(FoldedLog<TState>? kept)

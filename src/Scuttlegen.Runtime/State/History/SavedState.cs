@@ -13,7 +13,7 @@ namespace Scuttlegen;
 /// peer's log.
 /// </summary>
 /// <param name="State">The state.</param>
-/// <param name="Last">The stamp of the last update that is folded into the state.</param>
+/// <param name="Last">The last stamp in these feeds.</param>
 /// <param name="Feeds">Describes the feeds, so that opening the store need not read their batches from the storage.</param>
 /// <param name="Reported">
 /// The batches that hold updates without effect, each as its source and last sequence. Opening the store decodes these batches again, to
@@ -32,6 +32,12 @@ internal sealed record SavedState<TState>(
     int Count)
 {
     private const string Format = "scuttlegen state 3";
+
+    // Releases before 0.8.0 must not use such a state. They would not notice the re-issues in its outlines.
+    private const string FormatWithReissues = "scuttlegen state 4";
+
+    /// <summary>The re-issues in the feeds, and where they stand in the history.</summary>
+    public ImmutableArray<ReissueRun> Reissues { get; init; } = [];
 
     /// <summary>
     /// The kinds of actions in the feeds that this peer's application does not know, each with a source that has used it. A quota limits
@@ -78,7 +84,9 @@ internal sealed record SavedState<TState>(
         using var buffer = new GrowingBuffer();
         var notes = new ReadBackCheck();
         var writer = new CborWriter(buffer) { IsCompact = true, ChecksCodecs = true, Check = notes };
-        writer.WriteString(Format);
+        writer.WriteString(Reissues.IsEmpty ? Format : FormatWithReissues);
+        if (!Reissues.IsEmpty) writer.WriteArrayHeader(Reissues.Length);
+        foreach (var run in Reissues) run.Write(ref writer);
         writer.WriteHash(build);
         writer.WriteStamp(Last);
         writer.WriteArrayHeader(Feeds.Length);
@@ -124,7 +132,11 @@ internal sealed record SavedState<TState>(
         var content = bytes[..^SHA256.HashSizeInBytes];
         if (!SHA256.HashData(content).AsSpan().SequenceEqual(bytes[^SHA256.HashSizeInBytes..])) return false;
         var reader = new CborReader(content) { IsCompact = true };
-        if (reader.ReadString() != Format) return false;
+        var format = reader.ReadString();
+        var hasReissues = format == FormatWithReissues && !table.HasAuthority;
+        if (format != Format && !hasReissues) return false;
+        var reissues = new ReissueRun[hasReissues ? reader.ReadArrayHeader() : 0];
+        foreach (ref var run in reissues.AsSpan()) run = ReissueRun.Read(ref reader);
         var (isOutdated, last) = (reader.ReadHash() != build, reader.ReadStamp());
         var feeds = ImmutableArray.CreateBuilder<FeedOutline>(reader.ReadArrayHeader());
         while (feeds.Count < feeds.Capacity) feeds.Add(FeedOutline.Read(ref reader));
@@ -144,6 +156,7 @@ internal sealed record SavedState<TState>(
             var outlines = feeds.MoveToImmutable();
             saved = new SavedState<TState>(default!, table.HasAuthority ? last : LastOf(outlines), outlines, Reported: [], cut, count)
             {
+                Reissues = [.. reissues],
                 Order = order,
                 IsOutdated = true,
                 HasState = false,
@@ -154,6 +167,7 @@ internal sealed record SavedState<TState>(
         saved = new SavedState<TState>(table.ReadState(ref reader), last, feeds.MoveToImmutable(), reported.MoveToImmutable(), cut, count)
         {
             UnknownKinds = unknown.MoveToImmutable(),
+            Reissues = [.. reissues],
             Order = order,
             EarlierRanges = !OperatingSystem.IsBrowser() && reader.Position < content.Length ? SavedRanges.Read(table, ref reader) : [],
         };

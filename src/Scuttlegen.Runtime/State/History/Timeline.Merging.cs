@@ -19,6 +19,9 @@ internal sealed partial class Timeline<TState>
     // last sequence that remains. The history still holds the updates after that sequence.
     private readonly Dictionary<int, ulong> _shortened = [];
 
+    // The earliest logical time in the batches that these feeds have lost.
+    private ulong _shortenedFrom = ulong.MaxValue;
+
     private bool _hasNewKeys;
     private bool _mustReplayAll;
 
@@ -50,7 +53,7 @@ internal sealed partial class Timeline<TState>
         if (changes.Count > 0) NoteUnmerged(now);
         foreach (var change in changes)
         {
-            if (change.Entered is { } batch) StageBatch(change.Feed, batch, change.ChainAfter);
+            if (change.Entered is { } batch) NoteEntered(change.Feed, batch, change.ChainAfter);
             else if (!change.IsCutOff) NoteShortened(change);
         }
 
@@ -89,7 +92,7 @@ internal sealed partial class Timeline<TState>
     {
         NoteUnmerged(now);
         if (_log.Folded is not null) start.DecodeUncovered = ReadUncovered(start);
-        _foldedFeeds = [];
+        _foldedFeeds = null;
         _cutsBegun++;
         _start = start;
         _staged.RemoveAll(entry => start.Covers(in entry));
@@ -110,18 +113,6 @@ internal sealed partial class Timeline<TState>
         else ChangeNow(change);
     }
 
-    /// <summary>
-    /// Gives an update its place in the history. Returns <paramref name="entry"/> unchanged, unless it is a re-issue: an update that was
-    /// written again. <see cref="Reissues"/> may decide that a re-issue takes the place of its original, or that it has no effect.
-    /// </summary>
-    public LogEntry Placed(LogEntry entry)
-    {
-        if (!Reissues.TryGetOverride(entry.Source, entry.Sequence, out var place)) return entry;
-        return place is { } former
-            ? new LogEntry(entry.Action, entry.Kind, former.Time, former.Sequence, entry.WallClock, former.Source)
-            : new LogEntry(UnappliedCause.Repeated, LogEntry.NoKind, entry.Time, entry.Sequence, entry.WallClock, entry.Source);
-    }
-
     private void NoteUnmerged(TimeSpan now)
     {
         if (!HasUnmerged) UnmergedSince = now;
@@ -133,28 +124,28 @@ internal sealed partial class Timeline<TState>
     /// <param name="feed">The feed.</param>
     /// <param name="batch">The batch.</param>
     /// <param name="chainAfter">The first 8 bytes of the feed's chain hash after the batch.</param>
-    private void StageBatch(Feed feed, Batch batch, ulong chainAfter)
+    private void NoteEntered(Feed feed, Batch batch, ulong chainAfter)
     {
-        // While a store is opened, skip the batches whose updates are folded into the saved state.
-        if (IsFolded(feed.Source, batch.Header)) return;
-        if (_defersDecoding)
-        {
-            _hasDeferredReissue |= batch.Header.Origin is not null;
-            return;
-        }
-
-        // With an authority, the order decodes the updates. Reissues then only lists the re-issues, and judges none.
-        var first = _staged.Count;
-        if (Order is null) _decoder.DecodeStored(batch, feed.Source, feed.Index, _staged);
+        StageBatch(feed, batch);
         Reissues.BatchChanged(feed.Source, chainAfter);
         if (batch.Header.Origin is not { } origin) return;
-        for (var i = 0; i < batch.Header.Count; i++)
+
+        // With an authority, Reissues only lists the re-issues, and judges none.
+        var times = _decoder.ReadTimes(batch, feed.Source);
+        for (var i = 0; i < times.Length; i++)
         {
-            var stamp = new Stamp(Order is null ? _staged[first + i].Time : batch.Header.BaseTime + (uint)i, feed.Source);
+            var stamp = new Stamp(times[i], feed.Source);
             Reissues.Add(
                 origin with { Sequence = origin.Sequence + (uint)i },
                 new Reissue(stamp, feed.Index, batch.Header.FirstSequence + (uint)i, batch.Header.Place?.After(i)));
         }
+    }
+
+    /// <summary>Stages the updates of a batch, unless the opening skips it. With an authority, the order decodes the updates.</summary>
+    private void StageBatch(Feed feed, Batch batch)
+    {
+        var isSkipped = _defersDecoding || IsFolded(feed.Source, batch.Header);
+        if (Order is null && !isSkipped) _decoder.DecodeStored(batch, feed.Source, feed.Index, _staged);
     }
 
     /// <summary>Notes the updates that the history has to remove because their feed has lost them.</summary>
@@ -173,7 +164,11 @@ internal sealed partial class Timeline<TState>
         // other branch, but the history still holds the updates of the first branch.
         _shortened[source] = Math.Min(last, _shortened.GetValueOrDefault(source, ulong.MaxValue));
         Reissues.Remove(source, last);
-        foreach (var batch in change.Removed) Reissues.BatchChanged(change.Feed.Source, batch.After.Prefix);
+        foreach (var batch in change.Removed)
+        {
+            _shortenedFrom = Math.Min(_shortenedFrom, batch.Batch.Header.BaseTime);
+            Reissues.BatchChanged(change.Feed.Source, batch.After.Prefix);
+        }
     }
 
     /// <summary>
@@ -190,11 +185,10 @@ internal sealed partial class Timeline<TState>
 
         // Skip PlaceStaged in the usual case, in which no feed has forked and no key was added. Then the staged updates are the whole
         // change.
-        var removed = !_hasNewKeys && _shortened.Count == 0 && !Reissues.HasUnjudged && !Reissues.HasOverrides
-            ? null
-            : PlaceStaged(TakeDecryptable());
-        var change = new LogChange<TState>(removed, _staged, _start) { ReplaysAll = _mustReplayAll };
-        (_staged, _start, _mustReplayAll) = ([], null, false);
+        var isPlain = !_hasNewKeys && _shortened.Count == 0 && !Reissues.HasUnjudged && !Reissues.HasOverrides;
+        var (removed, removesFrom) = isPlain ? default : PlaceStaged(TakeDecryptable());
+        var change = new LogChange<TState>(removed, _staged, _start) { ReplaysAll = _mustReplayAll, RemovesFrom = removesFrom };
+        (_staged, _start, _mustReplayAll, _shortenedFrom) = ([], null, false, ulong.MaxValue);
         _shortened.Clear();
         return change;
     }
@@ -223,10 +217,10 @@ internal sealed partial class Timeline<TState>
 
     /// <summary>Gives each staged update its place in the history, and also stages the updates that the history must merge again.</summary>
     /// <param name="decryptable">The updates to decode again, because keys were added (<see cref="TakeDecryptable"/>).</param>
-    /// <returns>Matches the updates to remove from the history; <see langword="null"/> to remove none.</returns>
-    private Predicate<LogEntry>? PlaceStaged(HashSet<(int Source, ulong Sequence)> decryptable)
+    /// <returns>The values for <see cref="LogChange{TState}.Removed"/> and <see cref="LogChange{TState}.RemovesFrom"/>.</returns>
+    private (Predicate<LogEntry>? Removed, ulong RemovesFrom) PlaceStaged(HashSet<(int Source, ulong Sequence)> decryptable)
     {
-        var (toMergeAgain, removed) = Reissues.Judge(_feeds);
+        var (toMergeAgain, vacated) = Reissues.TakeChanges(_feeds);
 
         // Drop the staged updates that have to be decoded again because of a new key. StageAgain stages them anew.
         _staged.RemoveAll(entry => decryptable.Contains((entry.Source, entry.Sequence)));
@@ -235,10 +229,17 @@ internal sealed partial class Timeline<TState>
         {
             // An update that is still staged is not in the history yet, so it need not be merged again.
             toMergeAgain.Remove((_staged[i].Source, _staged[i].Sequence));
-            _staged[i] = Placed(_staged[i]);
+            _staged[i] = Reissues.Placement.Place(_staged[i]);
         }
 
-        if (toMergeAgain.Count == 0 && removed.Count == 0 && _shortened.Count == 0) return null;
+        if (toMergeAgain.Count == 0 && vacated.Count == 0 && _shortened.Count == 0) return default;
+
+        var (removed, removesFrom) = (new HashSet<(int Source, ulong Sequence)>(), _shortenedFrom);
+        foreach (var place in vacated)
+        {
+            removed.Add(place.Id);
+            removesFrom = Math.Min(removesFrom, place.Time);
+        }
 
         // The history already holds the updates that are to be merged again, so remove them first. If one is a re-issue that has its
         // original's place, also remove the update at that place.
@@ -250,7 +251,9 @@ internal sealed partial class Timeline<TState>
 
         StageAgain(toMergeAgain);
         var shortened = new Dictionary<int, ulong>(_shortened);
-        return entry => (shortened.TryGetValue(entry.Source, out var last) && entry.Sequence > last)
+        return (IsRemoved, removesFrom);
+
+        bool IsRemoved(LogEntry entry) => (shortened.TryGetValue(entry.Source, out var last) && entry.Sequence > last)
             || removed.Contains((entry.Source, entry.Sequence));
     }
 
@@ -270,7 +273,7 @@ internal sealed partial class Timeline<TState>
                 _decoder.DecodeBatch(batch, _sources[source], source, decoded);
             }
 
-            _staged.Add(Placed(decoded[(int)(sequence - batch.Header.FirstSequence)]));
+            _staged.Add(Reissues.Placement.Place(decoded[(int)(sequence - batch.Header.FirstSequence)]));
         }
     }
 

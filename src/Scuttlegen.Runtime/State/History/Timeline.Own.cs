@@ -28,7 +28,7 @@ internal sealed partial class Timeline<TState>
             if (isUnstored) removed.Add(new Stamp(entry.Time, _sources[entry.Source]));
             return isUnstored;
         };
-        ChangeNow(new LogChange<TState>(removeIfUnstored, Incoming: []) { RemovesOnlyUnstored = true });
+        ChangeNow(new LogChange<TState>(removeIfUnstored, Incoming: []) { RemovesFrom = ulong.MaxValue });
         _decoder.Truncate(source, durable);
         Reissues.Remove(source, durable);
         return removed.ToImmutable();
@@ -65,13 +65,14 @@ internal sealed partial class Timeline<TState>
         foreach (var batch in moved) _decoder.DecodeBatch(batch, to.Source, to.Index, entries);
 
         // Leave out the re-issues that have their originals' places: their stamps do not change, so the history keeps them as they are.
-        entries.RemoveAll(entry => Reissues.TryGetOverride(entry.Source, entry.Sequence, out var place) && place is not null);
+        entries.RemoveAll(Reissues.Placement.Moves);
         var stamps = entries
             .Select(entry => new RestampedUpdate(new Stamp(entry.Time, from.Source), new Stamp(entry.Time, to.Source)))
             .ToImmutableArray();
-        ChangeNow(new LogChange<TState>(entry => entry.Source == old && entry.Sequence > durable, [.. entries.Select(Placed)])
+        var placed = entries.ConvertAll(Reissues.Placement.Place);
+        ChangeNow(new LogChange<TState>(entry => entry.Source == old && entry.Sequence > durable, placed)
         {
-            RemovesOnlyUnstored = true,
+            RemovesFrom = ulong.MaxValue,
         });
         return stamps;
     }

@@ -20,7 +20,7 @@ internal sealed partial class Timeline<TState>
         var start = ranges is [.., var newest] ? newest : null;
         var (state, first) = start is null ? (_log.State, 0) : (start.State!.Value, start.End);
         var (count, recent, step) = (first, CountRecent(outdated.Count), new List<LogEntry>());
-        using var updates = (Order?.ReadDecided(outdated, ReadSaved) ?? MergeSaved(outdated, start?.Last)).GetEnumerator();
+        using var updates = (Order?.ReadDecided(outdated, ReadSaved) ?? MergeSaved(start?.Last)).GetEnumerator();
         for (var hasMore = true; hasMore && Halt is null; step.Clear())
         {
             RejectedPlaces? places = null;
@@ -47,41 +47,16 @@ internal sealed partial class Timeline<TState>
         }
     }
 
-    private IEnumerable<SavedUpdate> MergeSaved(SavedState<TState> outdated, Stamp? after)
+    private IEnumerable<SavedUpdate> MergeSaved(Stamp? after)
     {
-        // Each feed is in stamp order. The queue holds the next update of each.
-        var next = new PriorityQueue<IEnumerator<LogEntry>, LogEntry>(new StampOrder(_sources));
-        foreach (var outline in outdated.Feeds) Advance(DecodeSaved(outline, after?.Time ?? 0).GetEnumerator());
-        while (next.TryDequeue(out var feed, out var entry))
-        {
-            if (after is null || StampOf(entry) > after) yield return new SavedUpdate(entry, Places: null);
-            Advance(feed);
-        }
-
-        void Advance(IEnumerator<LogEntry> feed)
-        {
-            if (feed.MoveNext()) next.Enqueue(feed, feed.Current);
-        }
-    }
-
-    private IEnumerable<LogEntry> DecodeSaved(FeedOutline outline, ulong firstTime)
-    {
-        _feeds.TryGet(outline.Source, out var feed);
-        var entries = new List<LogEntry>();
-        foreach (var batch in ReadSaved(feed, outline.LastSequence, firstTime))
-        {
-            entries.Clear();
-            _decoder.DecodeStored(batch, feed.Source, feed.Index, entries);
-            foreach (var entry in entries) yield return entry;
-        }
+        foreach (var entry in TakeFeeds(SavedEndOf).Stream(after, _decoder, SavedBatchRead))
+            yield return new SavedUpdate(entry, Places: null);
     }
 
     /// <summary>The batches of a feed that the saved state contains, because that state cannot be used as it is.</summary>
-    private IEnumerable<Batch> ReadSaved(Feed feed, ulong lastSequence) => ReadSaved(feed, lastSequence, firstTime: 0);
-
-    private IEnumerable<Batch> ReadSaved(Feed feed, ulong lastSequence, ulong firstTime)
+    private IEnumerable<Batch> ReadSaved(Feed feed, ulong lastSequence)
     {
-        foreach (var batch in feed.Snapshot(feed.FirstBatchAfter(lastSequence)).Between(firstTime, ulong.MaxValue))
+        foreach (var batch in feed.Snapshot(feed.FirstBatchAfter(lastSequence)))
         {
             SavedBatchRead?.Invoke(feed.Source, batch);
             yield return batch;

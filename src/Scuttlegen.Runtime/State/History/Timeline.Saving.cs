@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Runtime.InteropServices;
 using Scuttlegen.Runtime;
 using Scuttlegen.Wire;
 
@@ -14,11 +13,11 @@ internal sealed partial class Timeline<TState>
     private SavedState<TState>? _saved;
     private Dictionary<Source, ulong> _savedEnds = [];
 
-    // Also only while the store is opened: whether all batches are skipped for now, and whether one of them held re-issues.
-    private bool _defersDecoding, _hasDeferredReissue;
+    // Also only while the store is opened: whether all batches are skipped for now.
+    private bool _defersDecoding;
 
-    // For each feed, the batches from which the folded updates are decoded. They may hold later updates too.
-    private (Source Source, int Index, BatchSnapshot Batches)[] _foldedFeeds = [];
+    // Decodes the folded updates; null if there are none.
+    private FoldedFeeds<TState>? _foldedFeeds;
 
     // Counts the cuts since the opening. The storage may prune batches before the history begins with the cut.
     private volatile int _cutsBegun;
@@ -67,17 +66,22 @@ internal sealed partial class Timeline<TState>
         var last = SavedState<TState>.LastOf(feeds);
         _log.NoteSaved();
         var saved = new SavedState<TState>(
-            State, last, feeds, [.. _decoder.Reported.Select(batch => (_sources[batch.Source], batch.Sequence))], CutHash, count);
+            State, last, feeds, [.. _decoder.Reported.Select(batch => (_sources[batch.Source], batch.Sequence))], CutHash, count)
+        {
+            Reissues = Reissues.Describe(static _ => ulong.MaxValue),
+        };
         if (OperatingSystem.IsBrowser() || !withEarlierStates) return saved;
         return saved with { EarlierRanges = [.. history.DivideUpTo(new(Count, State), CountRecent(count))[..^1]] };
     }
 
     /// <summary>
     /// Whether updates can be decoded again from their batches alone. Some verifiers read the earlier updates of a feed. More updates take
-    /// effect when a missing key is added. Forks and re-issues remove or move updates.
+    /// effect when a missing key is added.
     /// </summary>
-    private bool MayFold =>
-        !_decoder.HasFeedReadingVerifiers && _decoder.Locked.Count == 0 && !Reissues.Any && _feeds.Proofs.Count == 0 && Halt is null;
+    private bool MayFold => !_decoder.HasFeedReadingVerifiers && _decoder.Locked.Count == 0 && !HasForkWithAuthority && Halt is null;
+
+    /// <summary>Whether a fork forbids saved states. With an authority, such a state cannot tell which updates a fork repeats.</summary>
+    public bool HasForkWithAuthority => Order is not null && (Reissues.Any || _feeds.Proofs.Count > 0);
 
     private Stamp StampOf(in LogEntry entry) => new(entry.Time, _sources[entry.Source]);
 
@@ -109,31 +113,33 @@ internal sealed partial class Timeline<TState>
         // The saved state cannot be used. Its batches were not decoded when they were loaded, so decode them now.
         foreach (var (source, last) in _savedEnds)
         {
-            if (_feeds.TryGet(source, out var feed)) StageStored(feed, ReadSaved(feed, last), feed.HashBefore(0));
+            if (_feeds.TryGet(source, out var feed)) StageStored(feed, ReadSaved(feed, last));
         }
 
         return null;
     }
 
-    /// <summary>Decodes consecutive batches that loading has skipped. <paramref name="hash"/> is the chain hash before them.</summary>
-    private void StageStored(Feed feed, IEnumerable<Batch> batches, ChainHash hash)
+    /// <summary>Decodes batches that loading has skipped.</summary>
+    private void StageStored(Feed feed, IEnumerable<Batch> batches)
     {
         foreach (var batch in batches)
         {
-            hash = hash.Next(batch.HeaderBytes, batch.BodyBytes);
-            StageBatch(feed, batch, hash.Prefix);
+            StageBatch(feed, batch);
             LoadStaged();
         }
     }
 
     /// <summary>
-    /// Whether the saved state can be used. The feeds must begin with exactly the updates that are folded into it. There must be no forks
-    /// and re-issues, because they can move earlier updates. Also, this peer must still have the keys of all updates in the state, the log
-    /// must begin with the same cut, and the history must not be halted.
+    /// Whether the saved state can be used. The feeds must begin with exactly the updates that are folded into it, and the re-issues among
+    /// these must have kept their places. Also, this peer must still have the keys of all updates in the state, the log must begin with the
+    /// same cut, and the history must not be halted.
     /// </summary>
     private bool Fits(SavedState<TState> saved) =>
-        saved.CutHash == CutHash && Halt is null && _shortened.Count == 0 && !Reissues.Any && !_feeds.Proofs.All.Any()
-        && saved.Feeds.All(Holds);
+        saved.CutHash == CutHash && Halt is null && _shortened.Count == 0 && !HasForkWithAuthority
+        && saved.Feeds.All(Holds)
+        && (saved.IsOutdated || saved.Reissues.SequenceEqual(Reissues.Describe(SavedEndOf)));
+
+    private ulong SavedEndOf(Source source) => _savedEnds.GetValueOrDefault(source);
 
     /// <summary>
     /// Whether this peer's feed begins with the same batches as <paramref name="saved"/>, and all of them can be decrypted.
@@ -154,12 +160,23 @@ internal sealed partial class Timeline<TState>
             _decoder.DecodeBatch(FindBatch(feed.Index, sequence), source, feed.Index, entries: []);
         }
 
-        _foldedFeeds = [.. saved.Feeds.Select(end =>
-        {
-            _feeds.TryGet(end.Source, out var feed);
-            return (feed.Source, feed.Index, feed.Snapshot(feed.FirstBatchAfter(end.LastSequence)));
-        })];
+        Reissues.NoteFolded(source => SavedEndOf(_sources[source]));
+        _foldedFeeds = TakeFeeds(SavedEndOf);
         return new FoldedLog<TState>(_log.State, saved.GetRanges(), CreateRangeDecoder()) { SavedCount = saved.StoredCount };
+    }
+
+    /// <summary>The batches up to a sequence of each feed, and the places of the re-issues, as they are now.</summary>
+    private FoldedFeeds<TState> TakeFeeds(Func<Source, ulong> lastSequence)
+    {
+        var feeds = new Dictionary<int, BatchSnapshot>();
+        for (var index = 0; index < _feeds.Count; index++)
+        {
+            var feed = _feeds[index];
+            var count = feed.FirstBatchAfter(lastSequence(feed.Source));
+            if (count > 0) feeds[index] = feed.Snapshot(count);
+        }
+
+        return new FoldedFeeds<TState>(_sources, feeds, Reissues.Placement.Copy());
     }
 
     /// <summary>Creates the log of the updates that the saved state of a store with an authority contains. It has one range.</summary>
@@ -175,11 +192,10 @@ internal sealed partial class Timeline<TState>
 
     private Func<FoldedRange<TState>?, FoldedRange<TState>, UpdateLog> CreateRangeDecoder()
     {
-        var (cuts, feeds) = (_cutsBegun, _foldedFeeds);
+        var (cuts, feeds) = (_cutsBegun, _foldedFeeds!);
         return (before, range) => DecodeUnlessCut(cuts, (decoder, _, log) =>
         {
-            var batches = feeds.Select(feed => (feed.Source, feed.Index, feed.Batches.Between(before?.Last.Time ?? 0, range.Last.Time)));
-            Decode(batches, before?.Last, range.Last, decoder, log);
+            feeds.DecodeRange(before?.Last, range.Last, decoder, log);
             var expected = range.End - (before?.End ?? 0);
             if (log.Count != expected)
                 throw new InvalidDataException($"The storage holds {log.Count} updates in the range up to {range.Last}, not {expected}.");
@@ -199,17 +215,12 @@ internal sealed partial class Timeline<TState>
         }
     }
 
-    /// <summary>
-    /// Reads into memory the batches that are folded into the saved state, but that a new cut does not cover. Call this method before the
-    /// cut is stored, because the storage may then delete the covered batches. After that, uncovered batches may be unreadable too: batches
-    /// are read and checked in whole segments, and one segment may hold both covered and uncovered batches.
-    /// </summary>
+    /// <summary>Reads the folded batches that a new cut does not cover, while the storage still has them.</summary>
     /// <returns>A function that decodes the updates of the batches up to a stamp. It may be called on any thread.</returns>
     private Func<Stamp, UpdateLog> ReadUncovered(HistoryStart covered)
     {
-        var uncovered = new List<(Source, int, IEnumerable<Batch>)>();
-        foreach (var (source, index, batches) in _foldedFeeds) uncovered.Add((source, index, [.. batches.After(covered.EndOf(index))]));
-        return last => Decode((decoder, _, log) => Decode(uncovered, after: null, last, decoder, log));
+        var decode = _foldedFeeds!.ReadUncovered(covered);
+        return last => Decode((decoder, _, log) => decode(last, decoder, log));
     }
 
     /// <summary>Decodes batches on any thread. Raises no events, because opening the store has raised them already.</summary>
@@ -218,35 +229,5 @@ internal sealed partial class Timeline<TState>
         var (encryption, log) = (_encryption.ForAnotherThread(), new UpdateLog(new StampOrder(_sources), new Dependencies(_table.Facts)));
         decode(UpdateDecoder<TState>.Quiet(_table, encryption), encryption, log);
         return log;
-    }
-
-    /// <summary>Merges into a log the updates of feeds whose stamps are in a range. A batch may also hold others.</summary>
-    private void Decode(
-        IEnumerable<(Source Source, int Index, IEnumerable<Batch> Batches)> feeds,
-        Stamp? after,
-        Stamp last,
-        UpdateDecoder<TState> decoder,
-        UpdateLog log)
-    {
-        var entries = new List<LogEntry>();
-        foreach (var (source, index, batches) in feeds)
-        {
-            foreach (var batch in batches)
-            {
-                decoder.DecodeBatch(batch, source, index, entries);
-                if (entries.Count >= UpdatesPerLoad) Merge();
-            }
-
-            Merge();
-        }
-
-        bool IsOutside(LogEntry entry) => StampOf(entry) <= after || StampOf(entry) > last;
-
-        void Merge()
-        {
-            entries.RemoveAll(IsOutside);
-            if (entries.Count > 0) log.Merge(CollectionsMarshal.AsSpan(entries), positions: new int[entries.Count]);
-            entries.Clear();
-        }
     }
 }

@@ -14,7 +14,7 @@ internal sealed partial class Timeline<TState>
     /// <summary>Whether <see cref="Unload"/> may be called. Updates may be staged, but no other change may be due or running.</summary>
     public bool CanUnload => Rewriting is null && !IsRewriteDue && MayFold;
 
-    private bool IsRewriteDue => _start is not null || _shortened.Count > 0 || _hasNewKeys || _mustReplayAll;
+    private bool IsRewriteDue => _start is not null || _shortened.Count > 0 || _hasNewKeys || _mustReplayAll || Reissues.HasUnjudged;
 
     private bool IsUnloading { get; set; }
 
@@ -39,8 +39,7 @@ internal sealed partial class Timeline<TState>
         var end = history.CheckpointBefore(folded + count);
         if (end.Position == folded) return;
 
-        var feeds = Enumerable.Range(0, _feeds.Count).Select(index => _feeds[index]).Where(static feed => feed.BatchCount > 0);
-        _foldedFeeds = [.. feeds.Select(static feed => (feed.Source, feed.Index, feed.Snapshot(feed.BatchCount)))];
+        _foldedFeeds = TakeFeeds(static _ => ulong.MaxValue);
         _log.Unload(new FoldedLog<TState>(history.InitialState, [.. history.DivideUpTo(end, recent)], CreateRangeDecoder()));
     }
 
@@ -52,13 +51,15 @@ internal sealed partial class Timeline<TState>
     private int CountStable((int Source, ulong Durable) own)
     {
         var firstStaged = _staged.Count == 0 ? ulong.MaxValue : _staged.Min(static entry => entry.Time);
+        var movedBack = Reissues.PlacesOf(own.Source, own.Durable);
         var count = 0;
         foreach (var stretch in _log.View().Stretches)
         {
             foreach (ref readonly var entry in stretch.Span)
             {
                 var isLocal = entry.Sequence == 0;
-                var mayBeTakenBack = entry.Source == own.Source && entry.Sequence > own.Durable;
+                var isUnstored = entry.Source == own.Source && entry.Sequence > own.Durable;
+                var mayBeTakenBack = isUnstored || movedBack.Contains((entry.Source, entry.Sequence));
                 var mayMove = entry.Time >= firstStaged;
                 if (isLocal || mayBeTakenBack || mayMove) return count;
                 count++;
@@ -81,8 +82,7 @@ internal sealed partial class Timeline<TState>
         for (var index = 0; index < _feeds.Count; index++)
         {
             var feed = _feeds[index];
-            var saved = _savedEnds.GetValueOrDefault(feed.Source);
-            StageStored(feed, feed.Snapshot(feed.BatchCount).After(saved), feed.HashBefore(feed.FirstBatchAfter(saved)));
+            StageStored(feed, feed.Snapshot(feed.BatchCount).After(SavedEndOf(feed.Source)));
         }
     }
 
@@ -93,7 +93,7 @@ internal sealed partial class Timeline<TState>
         var feeds = _feeds.Describe();
         var (all, saved) = (SizeOf(feeds), SizeOf(usable?.Feeds ?? []));
         var hasManyUnsaved = Limits.AreReachedBy(all.Updates - saved.Updates, all.Bytes - saved.Bytes);
-        if (_hasDeferredReissue || !hasManyUnsaved) return null;
+        if (!hasManyUnsaved) return null;
 
         var whole = new SavedState<TState>(default!, SavedState<TState>.LastOf(feeds), feeds, Reported: [], CutHash, (int)all.Updates)
         {
@@ -111,6 +111,12 @@ internal sealed partial class Timeline<TState>
             .Select(outline => (Feed: _feeds.GetOrAdd(outline.Source), Saved: _savedEnds.GetValueOrDefault(outline.Source)))
             .Where(static each => each.Feed.LastSequence > each.Saved)
             .Min(static each => new Stamp(each.Feed[each.Feed.FirstBatchAfter(each.Saved)].Header.BaseTime, each.Feed.Source));
+        foreach (var (source, sequence, place) in Reissues.Placement.FindMoved())
+        {
+            var stamp = new Stamp(place.Time, _sources[place.Source]);
+            if (sequence > SavedEndOf(_sources[source]) && stamp < firstUnsaved) firstUnsaved = stamp;
+        }
+
         var kept = FoldedRanges.Before(saved.GetRanges(), firstUnsaved);
 
         // The refold decodes the later batches, and so raises their events.

@@ -179,6 +179,8 @@ internal sealed partial class Timeline<TState>
     /// <returns>After each step, the share of updates that is folded, from 0 to 1.</returns>
     public IEnumerable<double> FinishLoading()
     {
+        // A saved state fits only if its re-issues have the same places as before.
+        if (Order is null) Reissues.Judge(_feeds);
         if (!OperatingSystem.IsBrowser() && _defersDecoding) EndDeferring();
         foreach (var share in _saved is { IsOutdated: true } outdated && Fits(outdated) ? Refold(outdated) : []) yield return share;
         var folded = TakeFolded();
@@ -325,10 +327,10 @@ internal readonly record struct LogChange<TState>(
     Predicate<LogEntry>? Removed, List<LogEntry> Incoming, HistoryStart<TState>? Start = null)
 {
     /// <summary>
-    /// Whether the change removes only updates that are not durable. A saved state never contains such updates, so the change need not read
-    /// the updates of the saved state back from the storage. That is important if the storage has just failed.
+    /// The change removes no folded update before both this logical time and its first incoming update. So these stay in the storage.
+    /// Updates that are not durable are never folded: they can be removed without reading a storage that has just failed.
     /// </summary>
-    public bool RemovesOnlyUnstored { get; init; }
+    public ulong RemovesFrom { get; init; }
 
     /// <summary>Whether all updates have to be folded again, because the code of the reducers has changed.</summary>
     public bool ReplaysAll { get; init; }

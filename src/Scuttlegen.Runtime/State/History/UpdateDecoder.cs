@@ -152,6 +152,26 @@ internal sealed class UpdateDecoder<TState>
         }
     }
 
+    /// <summary>The logical times that <see cref="DecodeStored"/> gives the updates of a batch.</summary>
+    /// <exception cref="InvalidDataException">The batch is damaged.</exception>
+    public ulong[] ReadTimes(Batch batch, Source source)
+    {
+        var times = new ulong[batch.Header.Count];
+        for (var i = 0; i < times.Length; i++) times[i] = batch.Header.BaseTime + (uint)i;
+        if (_table.IsKeeper || _table.HasAuthority) return times;
+        try
+        {
+            var opened = _encryption.Open(source, batch);
+            if (!opened.IsOpen) return times;
+            for (var updates = opened.Updates; updates.MoveNext();) times[updates.Sequence - batch.Header.FirstSequence] = updates.Time;
+            return times;
+        }
+        catch (WireFormatException malformed)
+        {
+            throw FeedIntake.Damaged(source, malformed);
+        }
+    }
+
     private void DecodeUpdates(Batch batch, Source source, int sourceIndex, List<LogEntry> entries)
     {
         entries.EnsureCapacity(entries.Count + batch.Header.Count);
