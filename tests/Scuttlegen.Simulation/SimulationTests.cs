@@ -47,7 +47,15 @@ public class SimulationTests
         var seeds = QuickRun.Shorten(30);
         Assert.Empty(Runs.RunAll(first: 0, seeds, Extras.Unloading | (Extras)extras, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)));
         Assert.Contains("updates unloaded", seen);
-        if (!QuickRun.IsOn) Assert.Contains("an opening that keeps no update", seen);
+        if (QuickRun.IsOn) return;
+
+        Assert.Contains("an opening that keeps no update", seen);
+        string[] afterForks =
+        [
+            "updates unloaded, with re-issues", "a refold with re-issues", "an opening from a saved state, with re-issues",
+            "an opening that resumes its feeds, with evidence",
+        ];
+        if (((Extras)extras).HasFlag(Extras.Copies)) Assert.Empty(afterForks.Except(seen));
     }
 
     [Fact]

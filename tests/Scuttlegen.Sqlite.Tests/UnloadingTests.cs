@@ -113,6 +113,52 @@ public sealed class UnloadingTests : IDisposable
     }
 
     [Fact]
+    public async Task After_a_fork_a_store_still_frees_old_updates_and_opens_without_them()
+    {
+        const int Forked = 80_000, CutOff = 100, All = Long + 1;
+        await using var ben = await LedgerStore.OpenAsync(Connect);
+        await using (var first = await OpenAsync(level: 8)) await WriteAsync(first, Forked);
+        var backup = _folder.Snapshot(Log, "backup.db");
+        await using (var original = await OpenAsync(level: 8, Connect))
+        {
+            await WriteAsync(original, Forked + CutOff);
+            await Eventually.Holds(() => ben.Statistics.Updates == Forked + CutOff);
+        }
+
+        // The store does not recognise the backup, and uses a sequence again. Its first feed, with most of the log, is then frozen.
+        File.Move(backup, Log, overwrite: true);
+        _folder.ForgetHome(Log);
+        await using (var offline = await OpenAsync(level: 8)) offline.Dispatch(new Multiplied(7));
+        ulong evidence;
+        await using (var restored = await OpenAsync(level: 8, Connect))
+        {
+            await Eventually.Holds(() => restored.Statistics.Updates == Forked + CutOff + 1);
+            Assert.InRange(restored.Statistics.UpdatesReplayed, 0, 4 * Recent);
+            await WriteAsync(restored, All);
+            await Eventually.Holds(() => ben.Statistics.Updates == All && CountLoaded(restored).Updates < Threshold);
+            Assert.InRange(CountLoaded(restored).Bytes, 0, restored.Statistics.LogBytes / 4);
+            evidence = EvidenceOf(restored);
+        }
+
+        Assert.True(File.ReadAllBytes(Log + "-state").AsSpan().IndexOf("scuttlegen state 3"u8) < 0, "0.7.0 would use this state.");
+        await ReopenAsync(mostDecoded: 0);
+        File.Delete(Log + "-state");
+        await ReopenAsync(mostDecoded: All + CutOff);
+
+        async Task ReopenAsync(int mostDecoded)
+        {
+            _decoded = 0;
+            await using var again = await OpenAsync(level: 8);
+            Assert.InRange(_decoded, 0, mostDecoded);
+            Assert.Equal((0, ben.State.Value), (CountLoaded(again).Updates, again.State.Value));
+            Assert.Equal(ben.History, again.History);
+            Assert.Equal(evidence, EvidenceOf(again));
+        }
+
+        static ulong EvidenceOf(LedgerStore store) => store.Driver.Access.Read(static replica => replica.EvidenceHash);
+    }
+
+    [Fact]
     public async Task A_subscriber_gets_the_updates_that_are_unloaded_before_it_is_served()
     {
         using var goOn = new ManualResetEventSlim();
@@ -186,8 +232,9 @@ public sealed class UnloadingTests : IDisposable
         await store.FlushAsync(Cancel);
     }
 
-    private static (int Updates, long Bytes) CountLoaded(LedgerStore store) => store.Driver.Access.Read(static replica =>
-        (replica.Parts.Timeline.LoadedCount, replica.Parts.Own.Feed.LoadedBytes));
+    private static (int Updates, long Bytes) CountLoaded(LedgerStore store) => store.Driver.Access.Read(static replica => (
+        replica.Parts.Timeline.LoadedCount,
+        Enumerable.Range(0, replica.Parts.Feeds.Count).Sum(index => replica.Parts.Feeds[index].LoadedBytes)));
 
     private StoreOptions Connect(StoreOptions options) => options.AllowUnsigned().UseTransport(_network.Connect());
 

@@ -20,7 +20,19 @@ internal sealed class GrowthFigures(string folder)
 
         var folder = Directory.CreateTempSubdirectory("scuttlegen-growth-");
         var part = arguments is [var only] ? only : null;
-        if (part is null or "memory") await MeasureMemoryAsync(folder.FullName);
+        if (part is null or "memory")
+        {
+            await StartAsync(["running", folder.CreateSubdirectory("short").FullName, "200000"]);
+            await MeasureMemoryAsync(folder.FullName);
+        }
+
+        if (part is null or "forked")
+        {
+            var forked = folder.CreateSubdirectory("forked").FullName;
+            await StartAsync(["forking", forked]);
+            await MeasureMemoryAsync(forked);
+        }
+
         if (part is null or "peers")
         {
             foreach (var each in (string[])["late", "crossing", "runs", "returning"])
@@ -46,7 +58,6 @@ internal sealed class GrowthFigures(string folder)
 
     private static async Task MeasureMemoryAsync(string folder)
     {
-        await StartAsync(["running", Directory.CreateDirectory(Path.Combine(folder, "short")).FullName, "200000"]);
         await StartAsync(["running", folder, Long]);
         await StartAsync(["after a kill", folder]);
         await StartAsync(["after closing", folder]);
@@ -73,6 +84,7 @@ internal sealed class GrowthFigures(string folder)
         "running" => RunUntilKilledAsync(votes),
         "late" => new PeerCases(this).ReplayLateVoteAsync(),
         "crossing" => new PeerCases(this).CrossEditsAsync(),
+        "forking" => new PeerCases(this).ForkAsync(),
         "runs" => new PeerCases(this).OpenAfterShortRunsAsync(),
         "joining" => new ArchiveCases(this).JoinAsync(),
         "returning" => new ArchiveCases(this).ReturnAsync(),

@@ -46,6 +46,31 @@ internal sealed class PeerCases(GrowthFigures figures)
         return $"votes that cross: {both.Sum(static peer => peer.UpdatesReplayed)} replayed, {needed} needed";
     }
 
+    /// <summary>Leaves a log in which another peer's feed has forked, and its votes were written again.</summary>
+    public async Task<string> ForkAsync()
+    {
+        const int Votes = 1000;
+        await using InMemoryFeedStorage disk = new(), copy = new();
+        await using var ann = await figures.OpenAsync("ann", Connect);
+        await using (var ben = await figures.OpenAsync("ben", o => Connect(o) with { StorageFactory = _ => disk }, isStored: false))
+        {
+            await ben.VoteAsync(Votes, together: 50, "ben");
+            await ann.WhenVotesAsync(Votes);
+            await copy.OpenAsync(StoreId.Create(nameof(PollStore), ""));
+            await copy.RecordAsync(ben.Source, []);
+            await copy.DisposeAsync();
+        }
+
+        await using (var offline = await figures.OpenAsync("ben", o => o with { StorageFactory = _ => copy }, isStored: false))
+        {
+            await offline.VoteAsync(1, together: 1, "ben");
+        }
+
+        await using var restored = await figures.OpenAsync("ben", o => Connect(o) with { StorageFactory = _ => copy }, isStored: false);
+        await ann.WhenVotesAsync(Votes + 1);
+        return $"after a fork that has cut off {Votes + 1} votes:";
+    }
+
     public async Task<string> OpenAfterShortRunsAsync()
     {
         const int Runs = 10_000;
