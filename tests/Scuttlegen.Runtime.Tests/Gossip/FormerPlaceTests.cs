@@ -167,6 +167,44 @@ public class FormerPlaceTests
         }
     }
 
+    /// <summary>The earlier of two claims gets the place, also if a saved state has given it to the later one.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_reissue_in_a_saved_state_loses_its_place_to_an_earlier_claim(bool arrivesBeforeOpening)
+    {
+        var (source, sender) = (Lab.SourceOf(1), Lab.SourceOf(9));
+        Feed later = new(Lab.Store, source with { Incarnation = 11 }, 0), earlier = new(Lab.Store, source with { Incarnation = 12 }, 0);
+        later.Append(BatchOf(1, 190, 42, new Origin(source, 1, 1), new FormerPlace(source, 1, 2)));
+        earlier.Append(BatchOf(1, 189, 43, new Origin(source, 2, 1), new FormerPlace(source, 1, 180)));
+        var others = new Feed(Lab.Store, sender, 0);
+        for (var i = 1UL; i <= 200; i++) others.Append(BatchOf(i, 2 + i, 1));
+        var start = ChainHash.StartOf(Lab.Store, source);
+        var proof = ForkProof.Create(Lab.Store, source, start, ForkBranch.Of([BatchOf(1, 2, 42)]), ForkBranch.Of([BatchOf(1, 180, 43)]));
+        var rival = LiveMessage.ToFrame(Lab.Store, sender, new FeedSection(earlier, 0, 1));
+
+        var peer = new Lab(1).Add(7);
+        peer.Replica.Receive(ProofMessage.ToFrame(Lab.Store, sender, proof), TimeSpan.Zero);
+        foreach (var feed in (Feed[])[later, others])
+            peer.Replica.Receive(LiveMessage.ToFrame(Lab.Store, sender, new FeedSection(feed, 0, feed.BatchCount)), TimeSpan.Zero);
+        peer.Merge();
+        peer.Replica.Parts.Timeline.Limits = new UnloadLimits(Updates: 16, Bytes: 1 << 20);
+        var (saved, before) = (peer.Replica.Parts.Timeline.Save(withEarlierStates: true)!, peer.Disk.Copy());
+        peer.Replica.Receive(rival, TimeSpan.Zero);
+        peer.Merge();
+
+        var opened = new Replica<Ledger>(new LedgerTable(), Lab.Store, peer.Disk.Self, new StoreOptions(), new Random(1));
+        opened.Parts.Timeline.Resume(saved);
+        (arrivesBeforeOpening ? peer.Disk : before).LoadInto(opened);
+        Assert.Equal(arrivesBeforeOpening ? 202 : 0, opened.Parts.Timeline.LoadedCount);
+        opened.Receive(rival, TimeSpan.Zero);
+        opened.EndTurn(TimeSpan.FromHours(1));
+
+        Assert.Contains($"190-{later.Source} 1 {new Added(42)}", opened.GetHistory().Select(Lab.Describe));
+        Assert.Equal(peer.Replica.GetHistory(), opened.GetHistory());
+        Assert.Equal(1 + 200 + 42 + 43, opened.State.Value);
+    }
+
     [Theory]
     [InlineData("live", false)]
     [InlineData("a reply with another proof and more to come", false)]
