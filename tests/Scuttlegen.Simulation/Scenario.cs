@@ -128,8 +128,10 @@ internal sealed class Scenario : IScenario
         MakePeace();
         var throttled = _hasQuotas ? _peers.Max(TimeThatQuotasDemand) : TimeSpan.Zero;
         _world.RunUntil(Work + throttled + (_withCopies ? 2 * Peace : Peace));
+        var replaying = TimeThatAdmissionsWaited();
+        if (!HaveEqualCounts()) _world.RunUntil(_world.Now + replaying);
         _invariants.CheckAll(_faults.HasForged);
-        var longest = LongestToAgree + throttled;
+        var longest = LongestToAgree + throttled + replaying;
         if (_hasAdmissions || _hasQuotas) longest += LongestLeftAlone;
         if (_withCuts) longest += LongestToBeginWithCut;
         if (ConvergedAfter > longest && !_withCopies)
@@ -295,6 +297,7 @@ internal sealed class Scenario : IScenario
             peer.MaxJobMilliseconds = 50;
             peer.MaxResultMilliseconds = 50;
             peer.MaxStepMilliseconds = 5;
+            peer.ReplayTime = TimeSpan.Zero;
             if (peer.Pause > TimeSpan.FromMilliseconds(50)) peer.Pause = TimeSpan.FromMilliseconds(50);
             peer.Plug();
 
@@ -326,14 +329,22 @@ internal sealed class Scenario : IScenario
         static double UpdatesOf(StoredBatch batch) => BatchHeader.Read(batch.Header.Span).Count;
     }
 
+    /// <summary>
+    /// How long the busiest peer has replayed since the last fault. It asks no admission meanwhile, so each small reply with late updates
+    /// costs it a replay. A simulated replay takes about 80 µs for each update.
+    /// </summary>
+    private TimeSpan TimeThatAdmissionsWaited() => _hasAdmissions ? _peers.Max(static peer => peer.ReplayTime) : TimeSpan.Zero;
+
+    private bool HaveEqualCounts()
+    {
+        if (!_peers.TrueForAll(peer => peer.IsUp)) return false;
+        var expected = _withCopies ? CountOf(_peers[0]) : _dispatches.Count;
+        return _peers.TrueForAll(peer => CountOf(peer) == expected);
+    }
+
     private void Watch()
     {
-        if (_peers.TrueForAll(peer => peer.IsUp))
-        {
-            var expected = _withCopies ? CountOf(_peers[0]) : _dispatches.Count;
-            if (_peers.TrueForAll(peer => CountOf(peer) == expected)) return;
-        }
-
+        if (HaveEqualCounts()) return;
         ConvergedAfter = _world.Now - Work;
         _world.Schedule(TimeSpan.FromMilliseconds(50), Watch);
     }

@@ -83,8 +83,9 @@ internal sealed partial class SimulatedPeer
 
     private void Advance(Replica<Board> replica, Rewrite<Board> rewrite)
     {
-        var life = _life;
-        _world.Schedule(_world.Between(0, MaxStepMilliseconds), () =>
+        var (life, step) = (_life, _world.Between(0, MaxStepMilliseconds));
+        ReplayTime += step;
+        _world.Schedule(step, () =>
         {
             if (life != _life) return;
             if (replica.Rewriting == rewrite && (rewrite.Advance(_world.Random.Next(1, 64)) || !replica.TryShow()))

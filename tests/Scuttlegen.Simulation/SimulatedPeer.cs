@@ -105,6 +105,9 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     /// <summary>The longest time that one step of a replay takes.</summary>
     public int MaxStepMilliseconds { get; set; } = 20;
 
+    /// <summary>The sum of the times of these steps.</summary>
+    public TimeSpan ReplayTime { get; set; }
+
     /// <summary>Whether frames that it sends to all peers reach all of them.</summary>
     public bool ReachesEveryPeer { get; init; } = true;
 
