@@ -205,6 +205,35 @@ public class FormerPlaceTests
         Assert.Equal(1 + 200 + 42 + 43, opened.State.Value);
     }
 
+    [Fact]
+    public void A_saved_state_keeps_no_trace_of_an_unknown_kind_that_a_fork_has_cut_off()
+    {
+        var (source, sender) = (Lab.SourceOf(1), Lab.SourceOf(9));
+        var feed = new Feed(Lab.Store, source, 0);
+        var builder = new BatchBuilder();
+        builder.TryAdd("Unheard", 6, 0, payload: [0x80]);
+        builder.TryAdd("Added", 7, 0, payload: [0x80]);
+        feed.Append(BatchOf(1, 5, 1));
+        feed.Append(builder.Seal(2));
+        var proof = ForkProof.Create(Lab.Store, source, feed.HashBefore(1), ForkBranch.Of([feed[1]]), ForkBranch.Of([BatchOf(2, 7, 1)]));
+        var peer = new Lab(1).Add(7);
+        peer.Replica.Receive(LiveMessage.ToFrame(Lab.Store, sender, new FeedSection(feed, 0, 2)), TimeSpan.Zero);
+        Assert.Single(peer.Replica.Parts.Intake.UnknownKinds);
+        peer.Replica.Receive(ProofMessage.ToFrame(Lab.Store, sender, proof), TimeSpan.Zero);
+        peer.Merge();
+
+        // The author of a batch that is left behind decodes it like this, and reports the undecodable second update.
+        peer.Replica.Parts.Timeline.Decoder.DecodeBatch(feed[1], source, peer.Replica.Parts.Feeds.GetOrAdd(source).Index, entries: []);
+        var saved = TakenState<Ledger>.Of(peer.Replica, lookup: null)!.State;
+        var opened = new Replica<Ledger>(new LedgerTable(), Lab.Store, peer.Disk.Self, new StoreOptions(), new Random(1));
+        opened.Parts.Timeline.Resume(saved);
+        peer.Disk.LoadInto(opened);
+
+        Assert.Empty(saved.UnknownKinds);
+        Assert.Equal((1, 0), (opened.UpdateCount, opened.Parts.Timeline.LoadedCount));
+        Assert.Empty(opened.Output.Events);
+    }
+
     [Theory]
     [InlineData("live", false)]
     [InlineData("a reply with another proof and more to come", false)]

@@ -76,6 +76,7 @@ internal sealed partial class FeedIntake
         // If an earlier proof has ended the feed at the same place, no batches were removed, so there is nothing to report.
         if (feed.FrozenAt == frozenAt) return true;
         NoteRemoved(feed, beyond);
+        if (beyond.Count > 0) _quotas.RecountKinds(feed);
         _output.Raise(new FeedFrozen(feed.Source, feed.FrozenAt, beyond.Sum(static batch => batch.Batch.Header.Count)));
         return true;
     }

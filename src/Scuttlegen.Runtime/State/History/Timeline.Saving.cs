@@ -36,8 +36,10 @@ internal sealed partial class Timeline<TState>
     {
         // Verifiers that read earlier updates need all of them in memory to compute the state again.
         if (saved.IsOutdated && _decoder.HasFeedReadingVerifiers) return;
-        _saved = saved;
         _savedEnds = saved.Feeds.ToDictionary(static feed => feed.Source, static feed => feed.LastSequence);
+
+        // An author also decodes, and so may report, evidence that it cannot write again. No feed has such a batch.
+        _saved = saved with { Reported = saved.Reported.RemoveAll(batch => batch.Sequence > SavedEndOf(batch.Source)) };
     }
 
     /// <summary>
