@@ -91,7 +91,8 @@ internal sealed class Reissues
     /// <summary>Adds a re-issue of the update <paramref name="origin"/>.</summary>
     public void Add(Origin origin, in Reissue reissue)
     {
-        CollectionsMarshal.GetValueRefOrAddDefault(_byOrigin, origin, out _) ??= [];
+        // Nearly all updates are written again only once. Room for more would take 200 bytes for each.
+        CollectionsMarshal.GetValueRefOrAddDefault(_byOrigin, origin, out _) ??= new List<Reissue>(capacity: 1);
         CollectionsMarshal.GetValueRefOrAddDefault(_byBatch, (origin.Source, origin.Batch), out _) ??= [];
         _byOrigin[origin].Add(reissue);
         _byBatch[(origin.Source, origin.Batch)].Add(origin);
