@@ -16,7 +16,7 @@ internal sealed partial class Timeline<TState>
     // Also only while the store is opened: whether all batches are skipped for now.
     private bool _defersDecoding;
 
-    // Decodes the folded updates; null if there are none.
+    // The batches of the folded updates. Null before the first folding, and after a cut.
     private FoldedFeeds<TState>? _foldedFeeds;
 
     // Counts the cuts since the opening. The storage may prune batches before the history begins with the cut.
