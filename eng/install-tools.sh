@@ -15,7 +15,7 @@ missing_packages() {
     # Only the programs: the package mariadb-server would add a service.
     mariadb) has mariadbd || echo mariadb-server-core ;;
     nginx) has nginx || echo nginx ;;
-    zip) has zip || echo zip ;;
+    zip) has zip && has unzip || echo zip unzip ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/postgres" >/dev/null || has postgres || echo postgresql ;;
     chromium)
       if has chromium || has google-chrome; then return; fi

@@ -91,7 +91,7 @@ public sealed class RuleTable
     [Theory]
     [InlineData("_ScuttlegenIds06", "Shipped", "## Release 0.6.0")]
     [InlineData("_ScuttlegenIds07", "Shipped", "## Release 0.7.0")]
-    [InlineData("_ScuttlegenIds08", "Unshipped", "; Unshipped")]
+    [InlineData("_ScuttlegenIds08", "Shipped", "## Release 0.8.0")]
     public void The_targets_list_each_id_that_a_release_has_added(string property, string file, string heading)
     {
         var targets = XDocument.Parse(Repository.Read("src/Scuttlegen.Runtime/build/Scuttlegen.Analysis.targets"));

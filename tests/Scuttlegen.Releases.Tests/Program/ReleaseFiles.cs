@@ -91,6 +91,7 @@ public static class ReleaseFiles
         }
 
         RaffleLog.Record(folder);
+        await MarketLogs.WriteAsync(folder);
         using var key = Identities.KeyOf(1);
         new FileKeyStore(Path.Combine(folder, KeyFile)).Save(key);
         foreach (var archive in Archives) await WriteLinesAsync(archive.FileName, await archive.RecordAsync(nats));
