@@ -24,6 +24,7 @@ internal static class RuleIds
     public const string RevealingResponse = "SCUT0052";
     public const string UncheckedRequest = "SCUT0053";
     public const string NoCheckLevel = "SCUT0054";
+    public const string CapturedCall = "SCUT0055";
 
     public const string ClockRead = "SCUT1001";
     public const string Randomness = "SCUT1002";

@@ -20,6 +20,7 @@ internal static class CheckLevel
             "0.6" => 6,
             "0.7" => 7,
             "0.8" => 8,
+            "0.9" => 9,
             _ => 0,
         };
     }

@@ -11,7 +11,7 @@ public sealed class CheckLevelRule : DiagnosticAnalyzer
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.NoCheckLevel,
         "Project sets no check level",
-        "'{0}' gets only the weakest checks, because its project sets no level; add '<ScuttlegenCheckLevel>0.8</ScuttlegenCheckLevel>' "
+        "'{0}' gets only the weakest checks, because its project sets no level; add '<ScuttlegenCheckLevel>0.9</ScuttlegenCheckLevel>' "
             + "to the project file",
         RuleDescriptor.Usage,
         DiagnosticSeverity.Info,

@@ -75,6 +75,7 @@ internal static class FixExamples
                 }
             }
             """),
+        new(nameof(CapturedCallFix), "SCUT0055"),
         new(nameof(ChainedChangeFix), "SCUT4027", "using Scuttlegen.Crdt; " + Done + """
             [CrdtState] public sealed partial record S(GSet<int> Seen)
             {

@@ -156,7 +156,7 @@ public sealed partial class RulePages
         var changed = SyntaxFactory.ParseCompilationUnit(fix);
         var original = SyntaxFactory.ParseCompilationUnit(violation);
         var usings = changed.Usings.UnionBy(original.Usings, static directive => directive.ToString());
-        var types = changed.Members.UnionBy(original.Members, static type => ((BaseTypeDeclarationSyntax)type).Identifier.Text);
+        var types = changed.Members.UnionBy(original.Members, static type => (type as BaseTypeDeclarationSyntax)?.Identifier.Text);
         return changed.WithUsings(SyntaxFactory.List(usings)).WithMembers(SyntaxFactory.List(types)).ToFullString();
     }
 

@@ -82,16 +82,18 @@ public sealed class RuleTable
     [Theory]
     [InlineData(6)]
     [InlineData(7)]
+    [InlineData(9)]
     public void The_check_level_makes_errors_of_its_warnings(int level) => Repository.Match(
         $"src/Scuttlegen.Runtime/build/Scuttlegen.Level0{level}.globalconfig",
         $"# Chosen by a ScuttlegenCheckLevel of 0.{level} or later. Your own .editorconfig or .globalconfig overrides it.\n"
         + "is_global = true\nglobal_level = -9\n\n"
-        + string.Concat((level == 6 ? OfLevel06 : OfLevel07).Select(static id => $"dotnet_diagnostic.{id}.severity = error\n")));
+        + string.Concat(ErrorsOfLevel[level].Select(static id => $"dotnet_diagnostic.{id}.severity = error\n")));
 
     [Theory]
     [InlineData("_ScuttlegenIds06", "Shipped", "## Release 0.6.0")]
     [InlineData("_ScuttlegenIds07", "Shipped", "## Release 0.7.0")]
     [InlineData("_ScuttlegenIds08", "Shipped", "## Release 0.8.0")]
+    [InlineData("_ScuttlegenIds09", "Unshipped", "; Unshipped")]
     public void The_targets_list_each_id_that_a_release_has_added(string property, string file, string heading)
     {
         var targets = XDocument.Parse(Repository.Read("src/Scuttlegen.Runtime/build/Scuttlegen.Analysis.targets"));
@@ -114,9 +116,12 @@ public sealed class RuleTable
             && File.ReadAllText(file).Contains(".ReportDiagnostic(", StringComparison.Ordinal));
 
     /// <summary>Warnings on code that earlier releases compiled. Only the check level makes errors of them, and no preset does.</summary>
-    private static readonly string[] OfLevel06 = ["SCUT3029", RuleIds.DotCollision];
-
-    private static readonly string[] OfLevel07 = [RuleIds.LibraryMutation, RuleIds.ClockOrder];
+    private static readonly Dictionary<int, string[]> ErrorsOfLevel = new()
+    {
+        [6] = ["SCUT3029", RuleIds.DotCollision],
+        [7] = [RuleIds.LibraryMutation, RuleIds.ClockOrder],
+        [9] = [RuleIds.CapturedCall],
+    };
 
     /// <summary>Findings on code that earlier releases compiled, which can be false. No level or preset raises them.</summary>
     private static readonly string[] NeverRaised =
@@ -201,7 +206,7 @@ public sealed class RuleTable
         ];
 
         public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)
-            || OfLevel06.Concat(OfLevel07).Concat(NeverRaised).Concat(SelfRaising).Contains(rule.Id)
+            || ErrorsOfLevel.Values.SelectMany(static ids => ids).Concat(NeverRaised).Concat(SelfRaising).Contains(rule.Id)
             ? Word(rule.DefaultSeverity)
             : Word(rule.DefaultSeverity == DiagnosticSeverity.Info ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error);
 

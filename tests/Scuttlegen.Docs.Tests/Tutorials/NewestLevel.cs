@@ -7,7 +7,7 @@ namespace Scuttlegen.Docs.Tests.Tutorials;
 /// <summary>The compiler's options in a project that sets the newest check level.</summary>
 internal sealed class NewestLevel : AnalyzerConfigOptions
 {
-    public const string Number = "0.8";
+    public const string Number = "0.9";
 
     public const string Usings = "global using Scuttlegen.Extensions;";
 

@@ -1,0 +1,117 @@
+using System.Collections.Immutable;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.State;
+using static Microsoft.CodeAnalysis.CSharp.SyntaxFactory;
+
+namespace Scuttlegen.Analyzers.Usage;
+
+/// <summary>A use of a method or property of <c>Scuttlegen.Extensions</c> that only a global import makes visible.</summary>
+/// <param name="Name">The member's name after the dot.</param>
+/// <param name="Member">The member that it binds to.</param>
+/// <param name="Model">The model of its file.</param>
+internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, SemanticModel Model)
+{
+    /// <summary>The name for a static call. That of an extension property is the name of its getter.</summary>
+    public SimpleNameSyntax StaticName => Member is IPropertySymbol ? IdentifierName("get_" + Member.Name) : Name.WithoutTrivia();
+
+    private ExpressionSyntax Access => (ExpressionSyntax)Name.Parent!;
+
+    public static ImportedCall? Of(SimpleNameSyntax name, SemanticModel model, CancellationToken cancellation)
+    {
+        var member = model.GetSymbolInfo(name, cancellation).Symbol;
+        if (member is null || !member.IsIn(ContextForms.Namespace) || !IsExtension(member))
+            return null;
+        return IsImportedInFile(name, member, model, cancellation) ? null : new(name, member, model);
+    }
+
+    /// <summary>The static class of an extension member. The members of an extension block belong to a type inside it.</summary>
+    public static INamedTypeSymbol ClassOf(ISymbol member) => member.ContainingType.ContainingType ?? member.ContainingType;
+
+    /// <summary>Whether a static call must pass the receiver with <c>ref</c>.</summary>
+    public static bool TakesReference(ISymbol member) => member is IMethodSymbol { ReducedFrom.Parameters: [{ RefKind: RefKind.Ref }, ..] };
+
+    /// <summary>One member of each other class that accepts this receiver and these arguments. The call would bind to one of them.</summary>
+    /// <remarks>
+    /// A compilation without the import could not tell that if an argument uses the import too. So each class is tried in a static call.
+    /// </remarks>
+    public ImmutableArray<ISymbol> FindRivals(CancellationToken cancellation)
+    {
+        if (FindReceiverType(cancellation) is not { } type)
+            return [];
+
+        return
+        [
+            .. Model.LookupSymbols(Name.SpanStart, type, Member.Name, includeReducedExtensionMethods: true)
+                .Where(other => other.Kind == Member.Kind && IsExtension(other) && !other.IsIn(ContextForms.Namespace))
+                .Where(other => Accepts(other, type, cancellation))
+                .GroupBy(static other => ClassOf(other).ToDisplayString(), StringComparer.Ordinal)
+                .OrderBy(static ofClass => ofClass.Key, StringComparer.Ordinal)
+                .Select(static ofClass => ofClass.First()),
+        ];
+    }
+
+    /// <summary>The expression before the dot; <see langword="null"/> if it belongs to a <c>?.</c>, and cannot stand alone.</summary>
+    public ExpressionSyntax? FindReceiver()
+    {
+        var isConditional = Access.GetFirstToken().Parent is MemberBindingExpressionSyntax or BracketedArgumentListSyntax;
+        return isConditional ? null : ((MemberAccessExpressionSyntax)Access).Expression;
+    }
+
+    private static bool IsExtension(ISymbol member) =>
+        member is IMethodSymbol { MethodKind: MethodKind.ReducedExtension } || member.ContainingType?.CanBeReferencedByName == false;
+
+    private static bool IsImportedInFile(SyntaxNode use, ISymbol member, SemanticModel model, CancellationToken cancellation) => use
+        .Ancestors()
+        .SelectMany(static scope => scope.ChildNodes().OfType<UsingDirectiveSyntax>())
+        .Where(static import => import.Alias is null && import.GlobalKeyword.IsKind(SyntaxKind.None))
+        .Select(import => model.GetSymbolInfo(import.NamespaceOrType, cancellation).Symbol?.ToDisplayString())
+        .Any(imported => imported == ContextForms.Namespace || imported == ClassOf(member).ToDisplayString());
+
+    private static ExpressionSyntax Placeholder(ITypeSymbol type) => DefaultExpression(FullName(type));
+
+    private static TypeSyntax FullName(ITypeSymbol type) => ParseTypeName(type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat));
+
+    private bool Accepts(ISymbol rival, ITypeSymbol receiverType, CancellationToken cancellation)
+    {
+        var receiver = Argument(FindReceiver() ?? Placeholder(receiverType));
+        if (TakesReference(rival))
+            receiver = receiver.WithRefKindKeyword(Token(SyntaxKind.RefKeyword));
+
+        var method = MemberAccessExpression(SyntaxKind.SimpleMemberAccessExpression, FullName(ClassOf(rival)), StaticName);
+        var call = InvocationExpression(method, ArgumentList(SeparatedList(FindArguments(cancellation).Prepend(receiver))));
+        var bound = Model.GetSpeculativeSymbolInfo(Name.SpanStart, call, SpeculativeBindingOption.BindAsExpression).Symbol;
+        if (Member is IPropertySymbol)
+            return bound is not null;
+
+        // A delegate cannot leave out an optional parameter.
+        return bound is IMethodSymbol { IsExtensionMethod: true } extension
+            && (Access.Parent is InvocationExpressionSyntax || extension.Parameters.Length == call.ArgumentList.Arguments.Count);
+    }
+
+    private ITypeSymbol? FindReceiverType(CancellationToken cancellation)
+    {
+        if (Access is MemberAccessExpressionSyntax access)
+            return Model.GetTypeInfo(access.Expression, cancellation).Type;
+
+        var conditional = Access.Ancestors().OfType<ConditionalAccessExpressionSyntax>().First(one => one.WhenNotNull.Contains(Access));
+        var type = Model.GetTypeInfo(conditional.Expression, cancellation).Type;
+        return type is INamedTypeSymbol { ConstructedFrom.SpecialType: SpecialType.System_Nullable_T } nullable
+            ? nullable.TypeArguments[0]
+            : type;
+    }
+
+    private IEnumerable<ArgumentSyntax> FindArguments(CancellationToken cancellation)
+    {
+        if (Member is IPropertySymbol)
+            return [];
+        if (Access.Parent is InvocationExpressionSyntax call)
+            return call.ArgumentList.Arguments;
+
+        // A method that becomes a delegate gets the delegate's parameters.
+        var converted = Model.GetTypeInfo(Access, cancellation).ConvertedType as INamedTypeSymbol;
+        var parameters = (converted?.DelegateInvokeMethod ?? (IMethodSymbol)Member).Parameters;
+        return parameters.Select(static parameter => Argument(Placeholder(parameter.Type)));
+    }
+}
