@@ -66,7 +66,7 @@ public sealed class ConditionTests : SyncTest
         ];
         var ignoring = string.Join(' ', places.Where(static place => !place.Shows).Select(static place => place.Place));
         Assert.Equal(Ignored.GetValueOrDefault(problem.Condition).By ?? "", ignoring);
-        Assert.Equal(store.Health with { StoringFor = default }, store.Health with { StoringFor = default });
+        Assert.Equal(store.Health, store.Health);
 
         cause.Problems = [];
         await PassSecondAsync();

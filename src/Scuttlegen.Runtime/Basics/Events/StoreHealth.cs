@@ -9,8 +9,11 @@ namespace Scuttlegen;
 /// The current problems of an open store. <see cref="Problems"/> lists them. Each other property has the details of one problem, and is
 /// <see langword="null"/> or zero if the store does not have it.
 /// </summary>
+/// <remarks>Two readings are equal if the problems are the same. Durations, such as <see cref="StoringFor"/>, are not compared.</remarks>
 public sealed record StoreHealth
 {
+    private readonly Uncompared<TimeSpan> _archiveFailingFor, _storingFor;
+
     /// <summary>
     /// Why the store stopped for good, for example because its storage failed; <see langword="null"/> if it has not stopped.
     /// </summary>
@@ -73,12 +76,12 @@ public sealed record StoreHealth
     public ArchiveFailed? ArchiveFailure { get; init; }
 
     /// <summary>How long the current <see cref="ArchiveFailure"/> has lasted; zero while the archive works.</summary>
-    public TimeSpan ArchiveFailingFor { get; init; }
+    public TimeSpan ArchiveFailingFor { get => _archiveFailingFor.Value; init => _archiveFailingFor = new(value); }
 
     /// <summary>
     /// How long the storage has been writing the newest updates; zero if it writes none. If this time keeps growing, the disk hangs.
     /// </summary>
-    public TimeSpan StoringFor { get; init; }
+    public TimeSpan StoringFor { get => _storingFor.Value; init => _storingFor = new(value); }
 
     /// <summary>
     /// All current problems, the most severe first. They include those without a property here, such as a revoked role, a missing room key

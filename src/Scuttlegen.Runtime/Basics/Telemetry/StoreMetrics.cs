@@ -131,7 +131,7 @@ internal static class StoreMetrics
         Longest(
             "scuttlegen.backup.age",
             "The time since the last automatic backup; before the first one, since the opening. Missing if they are off.",
-            static now => now.Date - now.Health.Backups?.Last);
+            static now => now.Date - now.Health.Backups?.Last.Value);
     }
 
     /// <summary>How long the storage took to write the updates of a turn, in seconds.</summary>

@@ -39,7 +39,7 @@ internal sealed class BackupSchedule : Module, IStoreService
         var progress = _progress;
         var hangs = progress.BusySince is { } since && _time.GetElapsedTime(since) > _options.Every;
         var failure = hangs ? $"A backup to '{_options.Folder}' does not end. Check that disk." : progress.Failure;
-        return health with { Backups = new(progress.Last, failure) };
+        return health with { Backups = new(Last: new(progress.Last), failure) };
     }
 
     public ValueTask DisposeAsync() => _check.DisposeAsync();
