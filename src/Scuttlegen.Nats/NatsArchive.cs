@@ -81,7 +81,6 @@ internal sealed partial class NatsArchive : IArchive
     public ValueTask<ArchiveEntryInfo?> FindAsync(ArchiveEntryInfo feed, ulong sequence, CancellationToken cancellationToken = default) =>
         AskAsync<ArchiveEntryInfo?>("read", async (_, jetStream, cancel) =>
         {
-            if (feed.Sequence <= sequence) return null;
             var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
 
             // Binary search, because the sequences of a feed rise with the positions. The first entry is tried first: a peer that has
@@ -99,7 +98,7 @@ internal sealed partial class NatsArchive : IArchive
                 else (found, high) = (entry, middle);
             }
 
-            return found;
+            return found.Sequence > sequence ? found : null;
         }, cancellationToken);
 
     public async IAsyncEnumerable<ArchiveEntry> ReadAsync(

@@ -21,12 +21,14 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
     private readonly HashSet<PeerId> _strangers = [];
     private readonly List<Site> _sites = [];
     private readonly List<Site> _watched = [];
+    private readonly List<string> _wrongCalls = [];
     private int _written;
 
     public static async Task RunAsync(World world)
     {
         await using var scenario = new ArchiveScenario(world);
         await scenario.PlayAsync();
+        Assert.Empty(scenario._wrongCalls);
     }
 
     public async ValueTask DisposeAsync()
@@ -211,7 +213,7 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
     private async Task<Site> OpenAsync(InMemoryNetwork? network, Func<StoreOptions, StoreOptions> configure, string? name = null)
     {
         var process = new SimulatedProcess(world, name ?? $"site {_sites.Count}");
-        var transport = new MemoryArchiveTransport(_archive, network);
+        var transport = new MemoryArchiveTransport(_archive, network) { ReportWrongCall = _wrongCalls.Add };
         var table = new LedgerTable { IsOrderedByClock = true, HashesStates = true, Level = world.Any([0, 7]), Strangers = _strangers };
         var store = await LedgerStore.OpenAsync(Configure, table);
         _sites.Add(new Site(store, process, transport.Archive));

@@ -9,11 +9,14 @@ internal sealed class MemoryArchiveTransport(MemoryArchive archive, InMemoryNetw
 
     public MemoryArchive Archive { get; } = archive.Share();
 
+    /// <summary>By default ends the process, because a store catches every exception of its archive.</summary>
+    public Action<string> ReportWrongCall { get; init; } = Environment.FailFast;
+
     public ValueTask<ITransportLink> JoinAsync(
         StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken = default) =>
         Inner.JoinAsync(store, self, receiver, cancellationToken);
 
-    public IArchive OpenArchive(StoreId store) => Archive;
+    public IArchive OpenArchive(StoreId store) => new CheckedArchive(Archive, ReportWrongCall);
 
     public ValueTask DisposeAsync() => Inner.DisposeAsync();
 }

@@ -41,7 +41,10 @@ public interface IArchive : IAsyncDisposable
 
     /// <summary>Finds the first entry of a feed that holds updates after a sequence.</summary>
     /// <param name="feed">The last entry of the feed, as <see cref="LookAsync"/> has returned it.</param>
-    /// <param name="sequence">The sequence.</param>
+    /// <param name="sequence">
+    /// The sequence. It may be at or after the end of <paramref name="feed"/>: if that entry is a copy of an old one, the store looks for
+    /// later updates before it.
+    /// </param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The sequences and the position of the entry; <see langword="null"/> if there is none.</returns>
     ValueTask<ArchiveEntryInfo?> FindAsync(ArchiveEntryInfo feed, ulong sequence, CancellationToken cancellationToken = default);

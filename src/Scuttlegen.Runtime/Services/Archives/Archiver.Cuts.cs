@@ -122,7 +122,7 @@ internal sealed partial class Archiver
         _random.Shuffle(feeds);
         foreach (var feed in feeds.Take(FirstEntriesPerLook))
         {
-            if (await _archive.FindAsync(feed, 0, cancellationToken).ConfigureAwait(false) is not { } first) continue;
+            if (await _search.FindAsync(feed.Source, 0, cancellationToken).ConfigureAwait(false) is not { } first) continue;
             _firstSequences[feed.Source] = first.FirstSequence;
             if (first.FirstSequence <= covered[feed.Source].Sequence) LookAgain();
         }
@@ -232,6 +232,7 @@ internal sealed partial class Archiver
             var positions = Array.ConvertAll(step, static entry => entry.Position);
             if (prunes) await _archive.RemoveAsync(positions, cancellationToken).ConfigureAwait(false);
             else await _archive.RemoveUnprunedAsync(positions, cancellationToken).ConfigureAwait(false);
+            foreach (var entry in step) _search.NoteRemoved(entry);
             lock (_archived)
             {
                 foreach (var entry in step.Where(entry => LastEntryOf(entry.Source).Position == entry.Position))

@@ -32,7 +32,7 @@ internal sealed partial class Archiver
     {
         // Look after listing. Otherwise the entries that a new cut has deleted meanwhile would count as a gap, and be added again.
         var entries = await _archive.ListAsync(cancellationToken).ConfigureAwait(false);
-        var content = await _archive.LookAsync(0, cancellationToken).ConfigureAwait(false);
+        var content = await _search.LookAsync(0, cancellationToken).ConfigureAwait(false);
         NoteCut(content);
 
         var ends = content.Feeds.ToDictionary(static feed => feed.Source);

@@ -9,7 +9,7 @@ internal sealed partial class Archiver
         if (reading == FeedReading.None) return;
         var first = await FindStartAsync(end, reading, cancellationToken).ConfigureAwait(false);
         var offer = EntryOffer.Begin(_store, [end], cancellationToken);
-        await foreach (var entry in _archive.ReadFeedAsync(end, first, cancellationToken).ConfigureAwait(false))
+        await foreach (var entry in _search.ReadFeedAsync(end.Source, first, cancellationToken).ConfigureAwait(false))
         {
             if (!await offer.TryAddAsync(entry).ConfigureAwait(false)) continue;
 
@@ -30,8 +30,8 @@ internal sealed partial class Archiver
         if (reading == FeedReading.Added) return known!.End.Position + 1;
         if (reading == FeedReading.Retry) return known!.Entry.Position;
         var start = reading == FeedReading.Whole
-            ? (await _archive.FindAsync(end, 0, cancellationToken).ConfigureAwait(false))?.Position
-            : await _search.FindNextAsync(end, cancellationToken).ConfigureAwait(false);
+            ? (await _search.FindAsync(end.Source, 0, cancellationToken).ConfigureAwait(false))?.Position
+            : await _search.FindNextAsync(end.Source, cancellationToken).ConfigureAwait(false);
         return start ?? end.Position;
     }
 
@@ -39,7 +39,7 @@ internal sealed partial class Archiver
     private async ValueTask<bool> ProbeAsync(ArchiveEntryInfo end, ulong position, CancellationToken cancellationToken)
     {
         var offer = EntryOffer.Begin(_store, [end], cancellationToken);
-        await foreach (var entry in _archive.ReadFeedAsync(end, position, cancellationToken).ConfigureAwait(false))
+        await foreach (var entry in _search.ReadFeedAsync(end.Source, position, cancellationToken).ConfigureAwait(false))
         {
             if (await offer.TryAddAsync(entry).ConfigureAwait(false)) break;
         }

@@ -62,7 +62,7 @@ internal sealed partial class Archiver : IStoreService
         (_archive, _store, _time) = (archive, store, time);
         _reports = new ArchiveReports(store, logger);
         _search = new ArchiveSearch(archive, store);
-        _hidden = new HiddenEntries(archive, store, _search);
+        _hidden = new HiddenEntries(store, _search);
         _random = new Random(store.Options.Random?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue));
         _startedAt = time.GetTimestamp();
         _cutToFinish = _store.Read(static peer => peer.Cut?.Chain);
@@ -183,7 +183,7 @@ internal sealed partial class Archiver : IStoreService
     {
         _mustLook = true;
         var connectionChanges = Volatile.Read(ref _connectionChanges);
-        var looking = _archive.LookAsync(_content.Position, cancellationToken).AsTask();
+        var looking = _search.LookAsync(_content.Position, cancellationToken);
         await ((Task)looking).WaitAsync(Patience, _time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!looking.IsCompleted) _store.SetReading(false);
         var content = await looking.ConfigureAwait(false);

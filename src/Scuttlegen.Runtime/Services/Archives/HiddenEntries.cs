@@ -4,7 +4,7 @@ namespace Scuttlegen;
 /// Reads the entries that a copy hides. If a feed ends with a copy of an old entry, the archive seems to lack all that followed the
 /// original. Only the archiver's loop uses this class.
 /// </summary>
-internal sealed class HiddenEntries(IArchive archive, IArchivedStore store, ArchiveSearch search)
+internal sealed class HiddenEntries(IArchivedStore store, ArchiveSearch search)
 {
     // Nearly all of these searches find nothing, so they must cost little.
     private const int UnsuspectedPerLook = 16;
@@ -45,13 +45,11 @@ internal sealed class HiddenEntries(IArchive archive, IArchivedStore store, Arch
 
     private async ValueTask ReadBeforeAsync(ArchiveEntryInfo last, CancellationToken cancellationToken)
     {
-        // The archive does not search a feed whose last entry the store holds.
-        var endless = last with { Sequence = ulong.MaxValue };
-        if (await search.FindNextAsync(endless, cancellationToken).ConfigureAwait(false) is not { } first) return;
+        if (await search.FindNextAsync(last.Source, cancellationToken).ConfigureAwait(false) is not { } first) return;
         if (first >= last.Position) return;
 
         var offer = EntryOffer.Begin(store, [last], cancellationToken);
-        await foreach (var entry in archive.ReadFeedAsync(last, first, cancellationToken).ConfigureAwait(false))
+        await foreach (var entry in search.ReadFeedAsync(last.Source, first, cancellationToken).ConfigureAwait(false))
             await offer.TryAddAsync(entry).ConfigureAwait(false);
         await offer.FlushAsync().ConfigureAwait(false);
     }
