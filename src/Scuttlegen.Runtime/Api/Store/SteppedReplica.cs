@@ -95,7 +95,7 @@ public sealed class SteppedReplica<TState>
     public TState FinalState => _replica.Order is null ? State : _replica.ConfirmedState;
 
     /// <summary>The updates that led to the state.</summary>
-    public History<TState> History => _replica.GetHistory();
+    public History<TState> History => _replica.GetHistory().ForApplication();
 
     /// <summary>A hash of all updates that the peer holds. Peers with equal hashes hold the same updates.</summary>
     public ulong DigestHash => _replica.DigestHash;

@@ -125,7 +125,7 @@ internal sealed class OwnActions<TState>(
     public (SignerContext Context, History<TState>? History) SignerInput(int kind, long wallClock)
     {
         var timestamp = DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(wallClock, 0, BatchHeader.MaxWallClock));
-        var history = HooksOf(kind).HasFlag(KindHooks.SignerHistory) ? timeline.GetHistory() : null;
+        var history = HooksOf(kind).HasFlag(KindHooks.SignerHistory) ? timeline.GetHistory().ForApplication() : null;
         return (new SignerContext(own.Source, store, timestamp), history);
     }
 

@@ -12,8 +12,8 @@ namespace Scuttlegen;
 /// States are computed when they are enumerated, by folding updates with the store's reducers. If a reducer throws, its update changes
 /// nothing. The history keeps only a few states, its checkpoints, and computes the others from these. So a history of n updates needs
 /// memory for O(log n) states, and for a few hundred more while it is read backwards. Older updates may be in the storage only. They are
-/// read when they are enumerated, also after the store was disposed. With SQLite and <c>ScuttlegenCheckLevel</c> 0.8, the history keeps
-/// only the ones that it has read last.
+/// all read when the first of them is needed, also after the store was disposed. With SQLite and <c>ScuttlegenCheckLevel</c> 0.8, the
+/// history reads them in ranges, and keeps only the ones that it has read last.
 /// </remarks>
 /// <typeparam name="TState">The root state.</typeparam>
 public sealed partial class History<TState> : IReadOnlyCollection<Update>
@@ -140,6 +140,7 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     /// </summary>
     public IEnumerable<(Update Update, TState State)> WithStatesBackwards()
     {
+        ReadAllIfDue();
         for (var end = Count; end > 0;)
         {
             var checkpoint = FindCheckpoint(end - 1);
