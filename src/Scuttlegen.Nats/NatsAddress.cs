@@ -18,6 +18,9 @@ internal static class NatsAddress
     public static Uri Parse(string text) =>
         TryParse(text, out var address) ? address : throw new ArgumentException($"{Redact(text)} is not the address of a NATS server.");
 
+    /// <summary>Removes the white space around each address of a comma-separated list.</summary>
+    public static string Trim(string url) => string.Join(',', url.Split(',', StringSplitOptions.TrimEntries));
+
     /// <summary>Removes whatever could be a secret, also from text that is not an address.</summary>
     public static string Redact(string text)
     {

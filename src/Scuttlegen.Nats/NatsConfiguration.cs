@@ -7,10 +7,13 @@ namespace Scuttlegen.Nats;
 /// <summary>Reads the transport's options without reflection. Its errors repeat no values, which may be secret.</summary>
 internal sealed class NatsConfiguration(IConfiguration configuration)
 {
-    private const string Section = "Nats";
+    private const string Section = "Nats", ArchiveKey = $"{Section}:Archive";
 
     // Reading a setting makes it known, so there is no second list to keep up to date.
     private readonly List<string> _known = [];
+
+    /// <summary>Whether <c>Nats:Archive</c> is there without a value. That turns the archive on, but its author may mean "off".</summary>
+    public bool IsArchiveBlank => string.IsNullOrWhiteSpace(configuration[ArchiveKey]) && IsArchiveAssigned();
 
     /// <exception cref="ArgumentException">The address is missing, or a setting is unknown or malformed.</exception>
     public NatsTransportOptions Read()
@@ -18,8 +21,7 @@ internal sealed class NatsConfiguration(IConfiguration configuration)
         var defaults = new NatsTransportOptions();
         var url = Text("Url");
         var archive = ReadArchive();
-        var hasArchive = configuration.GetSection(Section).GetChildren()
-            .Any(static child => child.Key.Equals("Archive", StringComparison.OrdinalIgnoreCase));
+        var hasArchive = ReadArchiveSwitch() ?? IsArchiveMentioned();
         var options = defaults with
         {
             SubjectPrefix = Text("SubjectPrefix") ?? defaults.SubjectPrefix,
@@ -30,7 +32,7 @@ internal sealed class NatsConfiguration(IConfiguration configuration)
         RefuseUnknownSettings();
         return options with
         {
-            Url = NullIfEmpty(configuration.GetConnectionString("nats")) ?? url ?? throw new ArgumentException(
+            Url = NullIfEmpty(configuration.GetConnectionString("nats")?.Trim()) ?? url ?? throw new ArgumentException(
                 "The address of NATS is missing. Set ConnectionStrings:nats or Nats:Url, for example to nats://127.0.0.1:4222."),
         };
     }
@@ -44,6 +46,30 @@ internal sealed class NatsConfiguration(IConfiguration configuration)
         Password = Text("Authentication:Password"),
         Token = Text("Authentication:Token"),
     };
+
+    private bool? ReadArchiveSwitch()
+    {
+        _known.Add("Archive");
+        var text = configuration[ArchiveKey];
+        if (string.IsNullOrWhiteSpace(text)) return null;
+        return bool.TryParse(text, out var isOn)
+            ? isOn
+            : throw new ArgumentException($"{ArchiveKey} takes true or false, or settings such as {ArchiveKey}:Domain.");
+    }
+
+    private bool IsArchiveMentioned() => configuration.GetSection(Section).GetChildren()
+        .Any(static child => child.Key.Equals("Archive", StringComparison.OrdinalIgnoreCase));
+
+    /// <summary>Whether the key itself is set, even to <see langword="null"/>, and not only the settings below it.</summary>
+    private bool IsArchiveAssigned()
+    {
+        var archive = configuration.GetSection(ArchiveKey);
+        if (archive.Value is not null) return true;
+        if (!archive.GetChildren().Any()) return IsArchiveMentioned();
+
+        // One file may have settings, and another one null. Only the providers show that.
+        return configuration is IConfigurationRoot root && root.Providers.Any(static provider => provider.TryGet(ArchiveKey, out _));
+    }
 
     private NatsArchiveOptions ReadArchive()
     {

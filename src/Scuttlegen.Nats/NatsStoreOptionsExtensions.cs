@@ -25,36 +25,13 @@ public static class NatsStoreOptionsExtensions
     public static StoreOptions UseNats(
         this StoreOptions options, string url = "nats://127.0.0.1:4222", Func<NatsTransportOptions, NatsTransportOptions>? configure = null)
 #pragma warning restore RS0027
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        var nats = new NatsTransportOptions { Url = url };
-        if (configure is not null)
-        {
-            nats = configure(nats) ?? throw new ArgumentException(
-                "configure takes a function that returns options; it returned null.", nameof(configure));
-        }
-
-        // Checked here, where the mistake is, and not when the store opens.
-        _ = nats.ToClientOptions();
-        return options.UseTransport(store =>
-        {
-            var log = ChooseLog(nats.LoggerFactory, store.LoggerFactory);
-            var isShared = log == store.LoggerFactory;
-            return new NatsTransport(nats with { LoggerFactory = log }) { ServesOneStore = true, SharesLogWithStore = isShared };
-        });
-
-        static ILoggerFactory ChooseLog(ILoggerFactory ofTransport, ILoggerFactory ofStore)
-        {
-            var unset = new StoreOptions().LoggerFactory;
-            var followsStore = ofTransport == unset || ofTransport == NullLoggerFactory.Instance;
-            return followsStore && ofStore != unset ? ofStore : ofTransport;
-        }
-    }
+        => UseOwnConnection(options, new NatsTransportOptions { Url = url }, configure, isArchiveBlank: false);
 
     /// <summary>
     /// Exchanges updates with other peers over NATS, with the settings of a configuration. The address is <c>ConnectionStrings:nats</c>, as
     /// Aspire provides it, or else <c>Nats:Url</c>. The section <c>Nats</c> may also have <c>SubjectPrefix</c>, <c>Authentication</c>,
-    /// <c>Tls</c> and <c>Archive</c>, named as in <see cref="NatsTransportOptions"/>. Without <c>Nats:Archive</c>, there is no archive.
+    /// <c>Tls</c> and <c>Archive</c>, named as in <see cref="NatsTransportOptions"/>. The archive is off if <c>Nats:Archive</c> is missing
+    /// or <c>false</c>.
     /// </summary>
     /// <param name="options">The store's options.</param>
     /// <param name="configuration">The application's configuration, not its section <c>Nats</c>. It is read once.</param>
@@ -64,8 +41,8 @@ public static class NatsStoreOptionsExtensions
         this StoreOptions options, IConfiguration configuration, Func<NatsTransportOptions, NatsTransportOptions>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(configuration);
-        var nats = new NatsConfiguration(configuration).Read();
-        return options.UseNats(nats.Url, _ => configure is null ? nats : configure(nats));
+        var settings = new NatsConfiguration(configuration);
+        return UseOwnConnection(options, settings.Read(), configure, settings.IsArchiveBlank);
     }
 
     /// <summary>
@@ -106,5 +83,33 @@ public static class NatsStoreOptionsExtensions
         ArgumentNullException.ThrowIfNull(bridge);
         bridge.Validate();
         return BridgedStore<TState>.Attach(options, bridge.DuplicateWindow, store => new NatsBridge<TState>(bridge, store));
+    }
+
+    private static StoreOptions UseOwnConnection(
+        StoreOptions options, NatsTransportOptions nats, Func<NatsTransportOptions, NatsTransportOptions>? configure, bool isArchiveBlank)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        if (configure is not null)
+        {
+            nats = configure(nats) ?? throw new ArgumentException(
+                "configure takes a function that returns options; it returned null.", nameof(configure));
+        }
+
+        // Checked here, where the mistake is, and not when the store opens.
+        _ = nats.ToClientOptions();
+        return options.UseTransport(store =>
+        {
+            var log = ChooseLog(nats.LoggerFactory, store.LoggerFactory);
+            if (isArchiveBlank && nats.Archive is not null) log.CreateLogger<NatsTransport>().ArchiveSettingIsBlank();
+            var isShared = log == store.LoggerFactory;
+            return new NatsTransport(nats with { LoggerFactory = log }) { ServesOneStore = true, SharesLogWithStore = isShared };
+        });
+
+        static ILoggerFactory ChooseLog(ILoggerFactory ofTransport, ILoggerFactory ofStore)
+        {
+            var unset = new StoreOptions().LoggerFactory;
+            var followsStore = ofTransport == unset || ofTransport == NullLoggerFactory.Instance;
+            return followsStore && ofStore != unset ? ofStore : ofTransport;
+        }
     }
 }

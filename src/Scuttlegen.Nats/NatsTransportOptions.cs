@@ -83,8 +83,8 @@ public sealed record NatsTransportOptions
     /// <summary>The options as text for a log, without user, password and token.</summary>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
-        $"{NatsAddress.Describe(Url ?? "")}, prefix {SubjectPrefix}, reconnect after {ReconnectDelayMin:c} to {ReconnectDelayMax:c}, "
-            + $"receive buffer {ReceiveBufferBytes} bytes");
+        $"{NatsAddress.Describe(NatsAddress.Trim(Url ?? ""))}, prefix {SubjectPrefix}, "
+            + $"reconnect after {ReconnectDelayMin:c} to {ReconnectDelayMax:c}, receive buffer {ReceiveBufferBytes} bytes");
 
     /// <summary>Checks every option and derives those of the client.</summary>
     /// <exception cref="ArgumentException">
@@ -92,7 +92,7 @@ public sealed record NatsTransportOptions
     /// </exception>
     internal NatsOpts ToClientOptions()
     {
-        CheckUrl(Url);
+        var url = ReadUrl(Url);
         CheckSubjectPrefix(SubjectPrefix);
         Check(ReconnectDelayMin > TimeSpan.Zero, nameof(ReconnectDelayMin), "takes a time above zero", ReconnectDelayMin);
         Check(
@@ -110,7 +110,7 @@ public sealed record NatsTransportOptions
 
         var client = ConfigureClient!(NatsOpts.Default with
         {
-            Url = Url,
+            Url = url,
             Name = "Scuttlegen",
             AuthOpts = Authentication!,
             TlsOpts = Tls!,
@@ -123,7 +123,7 @@ public sealed record NatsTransportOptions
             RequestReplyMode = NatsRequestReplyMode.SharedInbox,
         });
         Check(client is not null, nameof(ConfigureClient), "takes a function that returns the client's options", "one that returned null");
-        CheckUrl(client!.Url);
+        client = client! with { Url = ReadUrl(client.Url) };
         NatsCredentials.Check(client.TlsOpts, nameof(Tls));
 
         return client with
@@ -142,16 +142,18 @@ public sealed record NatsTransportOptions
         };
     }
 
-    private static void CheckUrl(string? url)
+    /// <summary>Checks a list of addresses, and returns it without the white space around them.</summary>
+    private static string ReadUrl(string? given)
     {
         const string takes = "takes one or more addresses of NATS servers, separated by commas, such as nats://127.0.0.1:4222 "
             + "(schemes: nats, tls, ws, wss)";
-        Check(!string.IsNullOrWhiteSpace(url), nameof(Url), takes, "empty");
-        if (NatsAddress.FindInvalid(url!) is not { } invalid) return;
+        Check(!string.IsNullOrWhiteSpace(given), nameof(Url), takes, "empty");
+        var url = NatsAddress.Trim(given!);
+        if (NatsAddress.FindInvalid(url) is not { } invalid) return url;
         const string advice = "without its credentials. Percent-encode the user, password or token: a comma is %2C, / is %2F, "
-            + "? is %3F, # is %23, and @ is %40. Put no spaces into a list";
-        var shown = url!.Contains('@', StringComparison.Ordinal) ? $"\"{NatsAddress.Redact(url)}\", {advice}" : $"\"{invalid}\"";
-        Check(valid: false, nameof(Url), takes, shown);
+            + "? is %3F, # is %23, @ is %40, and a space is %20";
+        var shown = url.Contains('@', StringComparison.Ordinal) ? $"\"{NatsAddress.Redact(url)}\", {advice}" : $"\"{invalid}\"";
+        throw Refuse(nameof(Url), takes, shown);
     }
 
     private static void CheckSubjectPrefix(string? prefix)
@@ -168,6 +170,9 @@ public sealed record NatsTransportOptions
 
     private static void Check<T>(bool valid, string option, string takes, T was)
     {
-        if (!valid) throw new ArgumentException(string.Create(CultureInfo.InvariantCulture, $"{option} {takes}; it was {was}."), option);
+        if (!valid) throw Refuse(option, takes, was);
     }
+
+    private static ArgumentException Refuse<T>(string option, string takes, T was) =>
+        new(string.Create(CultureInfo.InvariantCulture, $"{option} {takes}; it was {was}."), option);
 }

@@ -25,11 +25,12 @@ internal readonly record struct NatsAccess(string? NKey, string? Credentials, st
         RequireFiles();
         if (NKey is not null && Credentials is not null) throw new UsageException("Give either --nats-nkey or --nats-credentials.");
         if (Cert is null != Key is null) throw new UsageException("Give --nats-cert and --nats-key together.");
-        if ((Ca ?? Cert) is not null && servers.Split(',').Any(static server => server.Split("://") is ["ws" or "wss", _]))
+        var addresses = servers.Split(',', StringSplitOptions.TrimEntries);
+        if ((Ca ?? Cert) is not null && addresses.Any(static server => server.Split("://") is ["ws" or "wss", _]))
             throw new UsageException("--nats-ca and --nats-cert have no effect over WebSockets. Use the server's tls:// address.");
         var options = new NatsTransportOptions
         {
-            Url = servers,
+            Url = string.Join(',', addresses),
             LoggerFactory = NullLoggerFactory.Instance,
             SubjectPrefix = Prefix ?? new NatsTransportOptions().SubjectPrefix,
             Authentication = new NatsAuthOpts { CredsFile = Credentials, Seed = NKey is null ? null : ReadSeed(NKey) },

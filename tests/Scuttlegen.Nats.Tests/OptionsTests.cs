@@ -11,7 +11,8 @@ public sealed class OptionsTests
         { "Url", new() { Url = "nats://" } },
         { "Url", new() { Url = "nats://127.0.0.1:99999" } },
         { "Url", new() { Url = "nats://127.0.0.1:4222," } },
-        { "Url", new() { Url = "nats://127.0.0.1:4222, nats://127.0.0.1:4223" } },
+        { "Url", new() { Url = "nats://127.0.0.1:4222 nats://127.0.0.1:4223" } },
+        { "Url", new() { Url = "nats://127.0.0.1:4222, " } },
         { "Url", new() { ConfigureClient = client => client with { Url = "nonsense://x" } } },
         { "SubjectPrefix", new() { SubjectPrefix = "" } },
         { "SubjectPrefix", new() { SubjectPrefix = "a.*" } },
@@ -88,6 +89,24 @@ public sealed class OptionsTests
         var shown = new NatsTransportOptions { Url = url }.ToString();
         Assert.Contains("%2C", shown, StringComparison.Ordinal);
         Assert.DoesNotMatch("Wombat|pie|987", shown);
+    }
+
+    [Theory]
+    [InlineData("nats://one:4222")]
+    [InlineData("one,tls://two:4222,wss://three/nats")]
+    [InlineData("nats://ada:enigma@one,token@two")]
+    [InlineData("nats://box:987,Wombat,pie@hub")]
+    public void Spaces_around_addresses_change_nothing(string url)
+    {
+        var plain = new NatsTransportOptions { Url = url };
+        string[] spaces = ["", " ", "  ", "\t", "\r\n", "\u00a0"];
+        foreach (var (before, after) in spaces.SelectMany(_ => spaces, static (before, after) => (before, after)))
+        {
+            var spaced = string.Join(',', url.Split(',').Select(address => before + address + after));
+            Assert.Equal(url, (plain with { Url = spaced }).ToClientOptions().Url);
+            Assert.Equal(url, (plain with { ConfigureClient = client => client with { Url = spaced } }).ToClientOptions().Url);
+            Assert.Equal(plain.ToString(), (plain with { Url = spaced }).ToString());
+        }
     }
 
     [Fact]

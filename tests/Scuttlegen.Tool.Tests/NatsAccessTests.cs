@@ -47,6 +47,7 @@ public sealed class NatsAccessTests : IDisposable
     [InlineData(2, "begins with nats", "peers ws://SERVER")]
     [InlineData(2, "need an address", "log show --peer wss://SERVER --nats-ca FILE")]
     [InlineData(2, "no effect", "peers nats+wss://SERVER --nats-ca FILE")]
+    [InlineData(2, "no effect", "peers \tnats://SERVER,\tnats+wss://SERVER --nats-ca FILE")]
     [InlineData(2, "does not exist", "peers nats://SERVER --nats-nkey SUs3cret")]
     [InlineData(2, "58 letters", "peers nats://SERVER --nats-nkey FILE")]
     [InlineData(2, "cannot be used", "peers nats://SERVER --nats-ca FILE")]

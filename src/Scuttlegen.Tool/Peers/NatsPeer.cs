@@ -18,7 +18,7 @@ internal sealed record NatsPeer(NatsTransportOptions Options, Source Source, Hea
 
     /// <summary>Plain <c>ws</c> and <c>wss</c> are the schemes of peers that listen themselves.</summary>
     public static bool IsAddress(string? text) =>
-        text?.ToUpperInvariant().Split("://") is ["NATS" or "TLS" or "NATS+WS" or "NATS+WSS", _, ..];
+        text?.TrimStart().ToUpperInvariant().Split("://") is ["NATS" or "TLS" or "NATS+WS" or "NATS+WSS", _, ..];
 
     /// <summary>The address of the last server, without a user or password.</summary>
     public static string Describe(NatsTransportOptions options) => options.Url[(options.Url.LastIndexOf('@') + 1)..];
