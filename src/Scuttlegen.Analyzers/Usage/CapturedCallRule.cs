@@ -58,9 +58,9 @@ public sealed class CapturedCallRule : DiagnosticAnalyzer
         if (ImportedCall.Of(name, context.SemanticModel, context.CancellationToken) is not { } call)
             return;
 
-        var rivals = call.FindRivals(context.CancellationToken);
-        if (!rivals.IsEmpty)
-            context.Report(Diagnostic.Create(Descriptor, name.GetLocation(), Quote(call.Member), string.Join(" or ", rivals.Select(Quote))));
+        var rivals = string.Join(" or ", call.FindRivals(context.CancellationToken).Select(Quote));
+        if (rivals.Length > 0)
+            context.Report(Diagnostic.Create(Descriptor, name.GetLocation(), Quote(call.Member), rivals));
     }
 
     private static string Quote(ISymbol member) => $"'{ImportedCall.ClassOf(member).Name}.{member.Name}'";

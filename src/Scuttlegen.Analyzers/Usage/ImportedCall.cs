@@ -32,7 +32,7 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
     /// <summary>Whether a static call must pass the receiver with <c>ref</c>.</summary>
     public static bool TakesReference(ISymbol member) => member is IMethodSymbol { ReducedFrom.Parameters: [{ RefKind: RefKind.Ref }, ..] };
 
-    /// <summary>One member of each other class that accepts this receiver and these arguments. The call would bind to one of them.</summary>
+    /// <summary>One member of each other class that accepts the receiver and the arguments. The call would bind to one of them.</summary>
     /// <remarks>
     /// A compilation without the import could not tell that if an argument uses the import too. So each class is tried in a static call.
     /// </remarks>
@@ -69,7 +69,7 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         .Select(import => model.GetSymbolInfo(import.NamespaceOrType, cancellation).Symbol?.ToDisplayString())
         .Any(imported => imported == ContextForms.Namespace || imported == ClassOf(member).ToDisplayString());
 
-    private static ExpressionSyntax Placeholder(ITypeSymbol type) => DefaultExpression(FullName(type));
+    private static DefaultExpressionSyntax Placeholder(ITypeSymbol type) => DefaultExpression(FullName(type));
 
     private static TypeSyntax FullName(ITypeSymbol type) => ParseTypeName(type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat));
 

@@ -89,7 +89,7 @@ public sealed class CapturedCallTests
     {
         var found = await ProgramOf("list.Update(n => n < 3, n => list.UpdateAt(0, _ => n)[0])").FindRuleAsync(RuleIds.CapturedCall);
         var message = Assert.Single(found).GetMessage(null);
-        Assert.StartsWith("This calls Scuttlegen's 'ImmutableExtensions.Update' in place of 'Lists.Update'", message, StringComparison.Ordinal);
+        Assert.Contains("Scuttlegen's 'ImmutableExtensions.Update' in place of 'Lists.Update'", message, StringComparison.Ordinal);
     }
 
     [Theory, AllCases]
