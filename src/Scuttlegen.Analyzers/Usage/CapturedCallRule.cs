@@ -37,7 +37,10 @@ public sealed class CapturedCallRule : DiagnosticAnalyzer
             if (names.Count == 0)
                 return;
             start.RegisterSyntaxNodeAction(
-                access => Analyze(access, names), SyntaxKind.SimpleMemberAccessExpression, SyntaxKind.MemberBindingExpression);
+                use => Analyze(use, names),
+                SyntaxKind.SimpleMemberAccessExpression,
+                SyntaxKind.MemberBindingExpression,
+                SyntaxKind.Subpattern);
         });
     }
 
@@ -52,8 +55,7 @@ public sealed class CapturedCallRule : DiagnosticAnalyzer
 
     private static void Analyze(SyntaxNodeAnalysisContext context, HashSet<string> names)
     {
-        var name = (context.Node as MemberAccessExpressionSyntax)?.Name ?? ((MemberBindingExpressionSyntax)context.Node).Name;
-        if (!names.Contains(name.Identifier.ValueText))
+        if (NameIn(context.Node) is not { } name || !names.Contains(name.Identifier.ValueText))
             return;
         if (ImportedCall.Of(name, context.SemanticModel, context.CancellationToken) is not { } call)
             return;
@@ -62,6 +64,13 @@ public sealed class CapturedCallRule : DiagnosticAnalyzer
         if (rivals.Length > 0)
             context.Report(Diagnostic.Create(Descriptor, name.GetLocation(), Quote(call.Member), rivals));
     }
+
+    private static SimpleNameSyntax? NameIn(SyntaxNode use) => use switch
+    {
+        MemberAccessExpressionSyntax access => access.Name,
+        MemberBindingExpressionSyntax binding => binding.Name,
+        _ => ((SubpatternSyntax)use).ExpressionColon?.GetFirstToken().Parent as SimpleNameSyntax,
+    };
 
     private static string Quote(ISymbol member) => $"'{ImportedCall.ClassOf(member).Name}.{member.Name}'";
 }

@@ -8,7 +8,7 @@ using static Microsoft.CodeAnalysis.CSharp.SyntaxFactory;
 namespace Scuttlegen.Analyzers.Usage;
 
 /// <summary>A use of a method or property of <c>Scuttlegen.Extensions</c> that only a global import makes visible.</summary>
-/// <param name="Name">The member's name after the dot.</param>
+/// <param name="Name">The member's name, after a dot or in a property pattern.</param>
 /// <param name="Member">The member that it binds to.</param>
 /// <param name="Model">The model of its file.</param>
 internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, SemanticModel Model)
@@ -16,7 +16,13 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
     /// <summary>The name for a static call. That of an extension property is the name of its getter.</summary>
     public SimpleNameSyntax StaticName => Member is IPropertySymbol ? IdentifierName("get_" + Member.Name) : Name.WithoutTrivia();
 
-    private ExpressionSyntax Access => (ExpressionSyntax)Name.Parent!;
+    /// <summary>The name with its dot and its receiver, as far as it has these.</summary>
+    private ExpressionSyntax Access => Name.Parent switch
+    {
+        MemberAccessExpressionSyntax access when access.Name == Name => access,
+        MemberBindingExpressionSyntax binding => binding,
+        _ => Name,
+    };
 
     public static ImportedCall? Of(SimpleNameSyntax name, SemanticModel model, CancellationToken cancellation)
     {
@@ -52,11 +58,12 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         ];
     }
 
-    /// <summary>The expression before the dot; <see langword="null"/> if it belongs to a <c>?.</c>, and cannot stand alone.</summary>
+    /// <summary>The expression before the dot. In a pattern or after <c>?.</c>, it cannot stand alone, and this is null.</summary>
     public ExpressionSyntax? FindReceiver()
     {
         var isConditional = Access.GetFirstToken().Parent is MemberBindingExpressionSyntax or BracketedArgumentListSyntax;
-        return isConditional ? null : ((MemberAccessExpressionSyntax)Access).Expression;
+        var isInPattern = Access.Ancestors().OfType<BaseExpressionColonSyntax>().Any();
+        return isConditional || isInPattern ? null : (Access as MemberAccessExpressionSyntax)?.Expression;
     }
 
     private static bool IsExtension(ISymbol member) =>
@@ -94,6 +101,8 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
     {
         if (Access is MemberAccessExpressionSyntax access)
             return Model.GetTypeInfo(access.Expression, cancellation).Type;
+        if (Access == Name)
+            return Model.GetTypeInfo(Name.FirstAncestorOrSelf<RecursivePatternSyntax>()!, cancellation).ConvertedType;
 
         var conditional = Access.Ancestors().OfType<ConditionalAccessExpressionSyntax>().First(one => one.WhenNotNull.Contains(Access));
         var type = Model.GetTypeInfo(conditional.Expression, cancellation).Type;
