@@ -153,6 +153,6 @@ public sealed class Corpus(ITestOutputHelper output)
     private static IEnumerable<int> MarkedLines(string source) =>
         source.Split('\n').Select((line, index) => (line, index)).Where(pair => pair.line.TrimEnd().EndsWith(Mark, StringComparison.Ordinal)).Select(pair => pair.index + 1);
 
-    private static TheoryData<string> Files(string folder) =>
+    internal static TheoryData<string> Files(string folder) =>
         [.. Directory.GetFiles(Path.Combine(Root, folder), "*.cs").Order(StringComparer.Ordinal).Select(file => $"{folder}/{Path.GetFileName(file)}")];
 }

@@ -11,7 +11,7 @@ namespace Scuttlegen.Analyzers.Rules;
 /// </summary>
 internal static class AddedEffects
 {
-    private const string Property = "Added";
+    public const string Property = "Added";
 
     /// <summary>The first properties of a diagnostic that stands for these findings.</summary>
     public static ImmutableDictionary<string, string?> Mark(IEnumerable<EntryFinding> findings) => findings.All(static one => one.IsAdded)

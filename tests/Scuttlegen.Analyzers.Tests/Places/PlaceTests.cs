@@ -12,18 +12,21 @@ namespace Scuttlegen.Analyzers.Tests.Places;
 /// <summary>Crosses each rule on reducers with each kind of place. A new rule fails here until it has a mistake in the table.</summary>
 public sealed class PlaceTests
 {
-    private const string Usings = "using System.Collections.Immutable; using Scuttlegen.Crdt; using Scuttlegen.Extensions;\n";
-    private const string Typing = "return state with { Text = state.Text.Apply(action.Edit, context) };";
+    // The cases use only the API of 0.7.0, so that FindingsComparison can build them with each release.
+    private const string Usings = "using System.Collections.Immutable; using Scuttlegen.Crdt;\n";
+    private const string Typing = "return state with { Text = state.Text.Apply(action.Edit, Dot.From(context)) };";
+    private const string Part = Usings + "[CrdtState] public sealed partial record Part(GCounter Count);";
 
     private static readonly Dictionary<string, string> Mistakes = new()
     {
         [RuleIds.AccessReplaced] = "return state with { Access = AccessControl.Initial };",
         [RuleIds.ActionIndex] = "return state with { Items = state.Items.RemoveAt(action.Row) };",
-        [RuleIds.ChainedChange] =
-            """return state with { Map = state.Map.Update(1, set => set.Add("a", context).Value.Add("b", context, 1)) };""",
+        [RuleIds.ChainedChange] = "return state with { Map = state.Map.Update(1, set => "
+            + """set.Add("a", Dot.From(context)).Value.Add("b", Dot.From(context, 1))) };""",
         [RuleIds.CountedId] = "return state with { Items = state.Items.Add(new Item(state.Items.Count + 1)) };",
         [RuleIds.CrdtReplaced] = "return state with { Tags = ORSet<string>.Empty };",
-        [RuleIds.DotCollision] = """return state with { Tags = state.Tags.Add("a", context).Value.Add("b", context) };""",
+        [RuleIds.DotCollision] =
+            """return state with { Tags = state.Tags.Add("a", Dot.From(context)).Value.Add("b", Dot.From(context)) };""",
         [RuleIds.DroppedResult] = "state.Items.Clear(); return state;",
         [RuleIds.FollowsCutWithAuthority] = "return context.FollowsCut ? state : state with { Manager = action.UserId };",
         [RuleIds.GuardComparesDevice] = "return context.Source.Peer == state.Holder;",
@@ -32,7 +35,7 @@ public sealed class PlaceTests
         [RuleIds.GuardTrustsName] = "return state.Access.PersonOf(context).Name == state.Manager;",
         [RuleIds.GuardedEdit] = Typing,
         [RuleIds.ObservedFromState] = "return state with { Tags = state.Tags.Remove(action.UserId) };",
-        [RuleIds.RejectedPlaceLost] = "return state with { Text = state.Text.Apply(action.Edit, context, 1) };",
+        [RuleIds.RejectedPlaceLost] = "return state with { Text = state.Text.Apply(action.Edit, Dot.From(context, 1)) };",
         [RuleIds.ReplicaIdMixedUp] = "return state with { Likes = state.Likes.Increment(action.From) };",
         [RuleIds.RevokedEdit] = Typing,
         [RuleIds.SecondWrite] = """return state with { Title = state.Title.Set("a", context.Stamp).Value.Set("b", context.Stamp) };""",
@@ -52,16 +55,7 @@ public sealed class PlaceTests
 
     [Theory]
     [MemberData(nameof(Places))]
-    public async Task Right_code_is_not_reported(string place)
-    {
-        const string Reducer = """
-            var (tags, items) = (state.Tags.Remove(action.Removal).Value, state.Items.RemoveAll(item => item.Id == action.Row));
-            var likes = state.Likes.Increment(context.Source);
-            return state with { Tags = tags, Items = items, Title = state.Title.Set("a", context), Likes = likes };
-            """;
-        const string Guard = "return state.Access.PersonOf(context).Id == state.Holder && context.ServerTime <= state.Deadline;";
-        Assert.Empty(await FindAsync(place, id => IsForGuards(id) ? Guard : Reducer, "0.8"));
-    }
+    public async Task Right_code_is_not_reported(string place) => Assert.Empty(await FindAsync(place, RightCode, "0.8"));
 
     [Theory]
     [InlineData("a static helper", 0)]
@@ -75,6 +69,27 @@ public sealed class PlaceTests
         Assert.Equal(18 - added, found.Count(static one => one.Id == one.Location.SourceTree!.FilePath));
     }
 
+    /// <summary>The files of one project with all cases of a place. Right code differs only by the kind of entry point and store.</summary>
+    internal static IEnumerable<(string Name, string Source)> CasesOf(string place)
+    {
+        yield return ("Part", Part);
+        foreach (var id in Rules())
+            yield return (id, Source(id, Place.All[place], Mistakes[id]));
+        foreach (var id in new[] { RuleIds.ActionIndex, RuleIds.GuardedEdit, RuleIds.GuardTrustsAction })
+            yield return ($"right for {id}", Source(id, Place.All[place], RightCode(id)).Replace($"In{id}", $"RightIn{id}"));
+    }
+
+    private static string RightCode(string id)
+    {
+        const string Reducer = """
+            var (tags, items) = (state.Tags.Remove(action.Removal).Value, state.Items.RemoveAll(item => item.Id == action.Row));
+            var likes = state.Likes.Increment(context.Source);
+            return state with { Tags = tags, Items = items, Title = state.Title.Set("a", context), Likes = likes };
+            """;
+        const string Guard = "return state.Access.PersonOf(context).Id == state.Holder && context.ServerTime <= state.Deadline;";
+        return IsForGuards(id) ? Guard : Reducer;
+    }
+
     private static IEnumerable<string> Rules() =>
         ReducerAnalyzer.Rules.Select(static rule => rule.SupportedDiagnostic.Id).Order(StringComparer.Ordinal);
 
@@ -85,7 +100,7 @@ public sealed class PlaceTests
     private static async Task<IEnumerable<Diagnostic>> FindAsync(string place, Func<string, string> bodyOf, string level)
     {
         var cancel = TestContext.Current.CancellationToken;
-        var part = Programs.Compile(("Part.cs", Usings + "[CrdtState] public sealed partial record Part(GCounter Count);"));
+        var part = Programs.Compile(("Part.cs", Part));
         CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: Programs.ParseOptions)
             .RunGeneratorsAndUpdateCompilation(part, out var generated, out _, cancel);
         var program = (CSharpCompilation)generated.AddSyntaxTrees(Rules().Select(id =>
@@ -113,7 +128,7 @@ public sealed class PlaceTests
                     int Row, string UserId, Source From, ReplicatedText.Edit Edit, ORSet<string>.Removal Removal, ImmutableArray<int> Rows);
 
                 [GossipStore(typeof(Note), HasAuthority = {{(hasAuthority ? "true" : "false")}})]
-                sealed class NoteStore
+                sealed partial class NoteStore
                 {
                     [{{(isGuard ? "Guard" : "Reducer")}}]
                     public static RESULT Apply(Note s, {{place.ActionType}} a, ReplayContext c) { {{place.Entry}} }

@@ -141,7 +141,7 @@ public sealed partial class RulePages
     }
 
     /// <summary>The fixed programs. A fix shows only the types that change, and none if only the allow-list does.</summary>
-    private static List<string> Fixes(string id)
+    internal static List<string> Fixes(string id)
     {
         var violations = Examples(id, "Violation");
         var fixes = Examples(id, "Fix");
@@ -168,7 +168,10 @@ public sealed partial class RulePages
     internal static List<string> Examples(string id, string section) =>
         [.. CSharpBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value)];
 
-    private static string AllowList(string id, string section) => string.Concat(TextBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value));
+    internal static List<string> Texts(string id, string section) =>
+        [.. TextBlock().Matches(Section(id, section)).Select(match => match.Groups[1].Value)];
+
+    private static string AllowList(string id, string section) => string.Concat(Texts(id, section));
 
     private static string Section(string id, string section)
     {

@@ -11,13 +11,16 @@ internal static class Presets
     /// <summary>The program with the severities of a preset.</summary>
     /// <param name="preset"><c>Strict</c> or <c>Relaxed</c>.</param>
     /// <param name="compilation">The program.</param>
-    public static CSharpCompilation Apply(string preset, CSharpCompilation compilation)
-    {
-        var path = Repository.PathOf($"src/Scuttlegen.Runtime/build/Scuttlegen.{preset}.globalconfig");
-        var config = AnalyzerConfigSet.Create(ImmutableArray.Create(AnalyzerConfig.Parse(File.ReadAllText(path), path)));
-        var severities = new GlobalSeverities(config.GlobalConfigOptions.TreeOptions);
-        return compilation.WithOptions(compilation.Options.WithSyntaxTreeOptionsProvider(severities));
-    }
+    public static CSharpCompilation Apply(string preset, CSharpCompilation compilation) =>
+        Apply(Read([Repository.PathOf($"src/Scuttlegen.Runtime/build/Scuttlegen.{preset}.globalconfig")]), compilation);
+
+    public static CSharpCompilation Apply(ImmutableDictionary<string, ReportDiagnostic> severities, CSharpCompilation compilation) =>
+        compilation.WithOptions(compilation.Options.WithSyntaxTreeOptionsProvider(new GlobalSeverities(severities)));
+
+    /// <summary>The severities that these <c>.globalconfig</c> files set together, by id.</summary>
+    public static ImmutableDictionary<string, ReportDiagnostic> Read(IEnumerable<string> paths) =>
+        AnalyzerConfigSet.Create(paths.Select(static path => AnalyzerConfig.Parse(File.ReadAllText(path), path)).ToList())
+            .GlobalConfigOptions.TreeOptions;
 
     private sealed class GlobalSeverities(ImmutableDictionary<string, ReportDiagnostic> rules) : SyntaxTreeOptionsProvider
     {

@@ -25,11 +25,13 @@ internal sealed class Toolkit
 
     private static readonly ConcurrentDictionary<string, Lazy<Toolkit>> Loaded = new(StringComparer.Ordinal);
 
+    private readonly string _configs;
+
     private Toolkit(string binaries, string configs, Assembly[] tools)
     {
         Version = tools[0].GetName().Version!.ToString(3);
         Levels = ["", .. Enumerable.Range(FirstLevel, NumberOf(Version) - FirstLevel + 1).Select(static number => $"0.{number}")];
-        ConfigFolder = configs;
+        _configs = configs;
         References =
         [
             .. Directory.GetFiles(binaries, "Scuttlegen.*.dll")
@@ -39,6 +41,7 @@ internal sealed class Toolkit
         ];
         Generators = [.. Create<IIncrementalGenerator, GeneratorAttribute>(tools).Select(static one => one.AsSourceGenerator())];
         Analyzers = [.. Create<DiagnosticAnalyzer, DiagnosticAnalyzerAttribute>(tools)];
+        Ids = [.. Analyzers.SelectMany(static analyzer => analyzer.SupportedDiagnostics).Select(static rule => rule.Id)];
     }
 
     /// <summary>This checkout, with the libraries that the test project references.</summary>
@@ -68,8 +71,8 @@ internal sealed class Toolkit
     /// <summary>The analyzers of both assemblies, as a build runs them.</summary>
     public ImmutableArray<DiagnosticAnalyzer> Analyzers { get; }
 
-    /// <summary>The folder with the <c>.globalconfig</c> files of its levels and presets.</summary>
-    public string ConfigFolder { get; }
+    /// <summary>The ids of its rules.</summary>
+    public ImmutableHashSet<string> Ids { get; }
 
     public static Toolkit Released(string version) => Loaded.GetOrAdd(version, static key => new(() => Load(key))).Value;
 
@@ -79,11 +82,22 @@ internal sealed class Toolkit
     /// <summary>The build properties that the package's targets show to generators and analyzers.</summary>
     public static AnalyzerOptions OptionsAt(string level) => ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = level });
 
+    /// <summary>The severities that its <c>.globalconfig</c> files set at a level, with or without the strict preset.</summary>
+    public ImmutableDictionary<string, ReportDiagnostic> SeveritiesAt(string level, bool isStrict)
+    {
+        var ofLevels = Levels.Select(NumberOf).Where(number => number <= NumberOf(level))
+            .Select(number => Path.Combine(_configs, $"Scuttlegen.Level{number:00}.globalconfig"))
+            .Where(File.Exists);
+        return Presets.Read(isStrict ? ofLevels.Append(Path.Combine(_configs, "Scuttlegen.Strict.globalconfig")) : ofLevels);
+    }
+
     /// <summary>Adds what a build adds at a level: the generated code, and the import that the package's targets make.</summary>
     /// <param name="program">Has at least one file, and references the libraries of this version.</param>
     /// <param name="level">One of <see cref="Levels"/>.</param>
     /// <param name="diagnostics">What the generators reported. A crash is CS8785.</param>
-    public CSharpCompilation Generate(CSharpCompilation program, string level, out ImmutableArray<Diagnostic> diagnostics)
+    /// <param name="texts">The project's additional files.</param>
+    public CSharpCompilation Generate(
+        CSharpCompilation program, string level, out ImmutableArray<Diagnostic> diagnostics, IEnumerable<AdditionalText>? texts = null)
     {
         var cancel = TestContext.Current.CancellationToken;
         var syntax = program.SyntaxTrees[0].Options as CSharpParseOptions;
@@ -93,7 +107,7 @@ internal sealed class Toolkit
             program = program.AddSyntaxTrees(import);
         }
 
-        CSharpGeneratorDriver.Create(Generators, parseOptions: syntax, optionsProvider: OptionsAt(level).AnalyzerConfigOptionsProvider)
+        CSharpGeneratorDriver.Create(Generators, texts, syntax, OptionsAt(level).AnalyzerConfigOptionsProvider)
             .RunGeneratorsAndUpdateCompilation(program, out var generated, out diagnostics, cancel);
         return (CSharpCompilation)generated;
     }

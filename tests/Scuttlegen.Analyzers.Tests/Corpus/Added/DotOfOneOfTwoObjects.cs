@@ -1,0 +1,19 @@
+// since 0.8: 0.7.0 was content if one of the objects came from the context.
+using Scuttlegen.Crdt;
+
+public sealed record Own(Dot Dot);
+
+[GossipAction] public sealed partial record Tagged(string Tag, bool IsOld);
+
+[GossipStore(typeof(ORSet<string>))]
+public sealed partial class TheStore
+{
+    [Reducer]
+    public static ORSet<string> Tag(ORSet<string> tags, Tagged action, ReplayContext context)
+    {
+        var own = action.IsOld ? new Own(default) : OwnOf(context);
+        return tags.Add(action.Tag, own.Dot); // SCUT4007
+
+        static Own OwnOf(ReplayContext context) => new(Dot.From(context));
+    }
+}

@@ -1,0 +1,20 @@
+// since 0.8: 0.7.0 reached 'Both' at its greatest depth first, and did not enter it again.
+using Scuttlegen.Crdt;
+
+[GossipAction] public sealed partial record Tagged(bool IsOld);
+
+[GossipStore(typeof(ORSet<string>))]
+public sealed partial class TheStore
+{
+    [Reducer]
+    public static ORSet<string> Tag(ORSet<string> tags, Tagged action, ReplayContext context) =>
+        action.IsOld ? One(tags, context) : Both(tags, context); // SCUT4015
+
+    private static ORSet<string> One(ORSet<string> tags, ReplayContext context) => Two(tags, context);
+    private static ORSet<string> Two(ORSet<string> tags, ReplayContext context) => Three(tags, context);
+    private static ORSet<string> Three(ORSet<string> tags, ReplayContext context) => Four(tags, context);
+    private static ORSet<string> Four(ORSet<string> tags, ReplayContext context) => Five(tags, context);
+    private static ORSet<string> Five(ORSet<string> tags, ReplayContext context) => Both(tags, context);
+    private static ORSet<string> Both(ORSet<string> tags, ReplayContext context) => Add(Add(tags, "a", context), "b", context);
+    private static ORSet<string> Add(ORSet<string> tags, string tag, ReplayContext context) => tags.Add(tag, Dot.From(context));
+}
