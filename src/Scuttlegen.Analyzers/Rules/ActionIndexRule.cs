@@ -99,8 +99,15 @@ internal sealed class ActionIndexRule() : ReducerRule(Descriptor, needsCrdts: fa
         .Select(other => reading.FrameOf(other, current))
         .OfType<Frame>()
         .SelectMany(entry => reading.FramesFrom(entry, statesSince: 7))
-        .SelectMany(frame => frame.Body.Operations.Where(one => MovesItems(one, frame)).Select(one => ListOf(one, frame, reading, [])))
-        .Contains(list, SymbolEqualityComparer.Default);
+        .Where(frame => MovedLists(frame, reading).Contains(list, SymbolEqualityComparer.Default))
+        .Any(static frame => !IsHelperWithoutCalls(frame) || frame.Pass.Includes(8));
+
+    private static IEnumerable<ISymbol?> MovedLists(Frame frame, Reading reading) =>
+        frame.Body.Operations.Where(one => MovesItems(one, frame)).Select(one => ListOf(one, frame, reading, []));
+
+    // 0.7.0 found helpers by the calls in them, so it missed one that has only a spread.
+    private static bool IsHelperWithoutCalls(Frame frame) =>
+        frame.Caller is not null && !frame.Body.Steps.OfType<IInvocationOperation>().Any();
 
     private static bool MovesItems(IOperation operation, Frame frame) => operation switch
     {

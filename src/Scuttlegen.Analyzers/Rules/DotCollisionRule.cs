@@ -25,9 +25,16 @@ internal sealed class DotCollisionRule() : ReducerRule(Descriptor, needsCrdts: t
 
     public override void Enter(Frame frame, Reading reading)
     {
-        if (PathRun.BeginsAt(frame) && reading.CallsFrom(frame).Any(static found => UsesDot(found.Call)))
+        if (!PathRun.BeginsAt(frame) || !reading.CallsFrom(frame).Any(static found => UsesDot(found.Call)))
+            return;
+        if (FindsDotDepthFirst(frame, new(SymbolEqualityComparer.Default), reading) || frame.Pass.Includes(8))
             PathRun.Explore(frame, Collision.OfDots, reading);
     }
+
+    // The search of 0.7.0. It misses the calls of a helper that it first reaches at the greatest depth.
+    private static bool FindsDotDepthFirst(Frame frame, HashSet<IMethodSymbol> seen, Reading reading) =>
+        seen.Add(frame.Method) && frame.Body.Steps.OfType<IInvocationOperation>().Any(call =>
+            UsesDot(call) || reading.CalleesOf(call, frame).Any(callee => FindsDotDepthFirst(callee, seen, reading)));
 
     private static bool UsesDot(IInvocationOperation call) => DotUse.ParameterOf(ContextForms.Resolve(call.TargetMethod)) is not null;
 }

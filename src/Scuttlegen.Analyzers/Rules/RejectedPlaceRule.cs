@@ -35,7 +35,7 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
 
     private static string? FindReason(IInvocationOperation call, Frame frame, Reading reading)
     {
-        if (frame.Action is { } action && HeldEdits.MayBeSeveralIn(action))
+        if (frame.Action is { } action && HeldEdits.MayBeSeveralIn(action, frame.Pass))
             return $"'{action.Name}' can hold several edits";
         if (ContextForms.ArgumentOf(call, "edit") is { } edit && reading.RootsOf(edit, frame) == Roots.State)
             return "the edit comes from the state, and not from the action";

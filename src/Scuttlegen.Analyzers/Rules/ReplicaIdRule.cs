@@ -53,16 +53,22 @@ internal sealed class ReplicaIdRule() : ReducerRule(Descriptor, needsCrdts: true
             case IObjectCreationOperation creation when IsDotOrStamp(creation.Type) && creation.Arguments.FirstOrDefault(argument => WayOut(argument.Value.Type!) is not null) is { } part:
                 return reading.SourcesOf(part.Value, frame).Exists(inner => IsForeign(inner.Operation, inner.Frame, reading));
             case IMemberReferenceOperation { Instance: { } owner } read when GivenTo(read.Member, owner, frame, reading) is [_, ..] given:
-                return given.Exists(inner => (reading.RootsOf(inner.Operation, inner.Frame) & (Roots.Context | Roots.Other)) == 0);
+                if (given.TrueForAll(inner => MayBeOwn(reading.RootsOf(inner.Operation, inner.Frame))))
+                    return false;
+
+                // 0.7.0 was content if any of the objects that the owner may be came from the context.
+                return !MayBeOwn(reading.RootsOf(source, frame)) || frame.Pass.Includes(8);
             case IWithOperation copy:
                 return reading.SourcesOf(copy.Operand, frame).Exists(inner => IsForeign(inner.Operation, inner.Frame, reading));
             case IObjectCreationOperation or IDefaultValueOperation or ILiteralOperation:
                 return true;
             default:
                 var roots = reading.RootsOf(source, frame);
-                return roots != Roots.None && (roots & (Roots.Context | Roots.Other)) == 0;
+                return roots != Roots.None && !MayBeOwn(roots);
         }
     }
+
+    private static bool MayBeOwn(Roots roots) => (roots & (Roots.Context | Roots.Other)) != 0;
 
     /// <summary>The values that a member of a new object got from its constructor's parameter of the same name.</summary>
     private static List<(IOperation Operation, Frame Frame)> GivenTo(ISymbol member, IOperation owner, Frame frame, Reading reading) =>

@@ -1,10 +1,11 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.State;
 
 /// <summary>Counts the edits of texts and lists that one value of a type can hold, at any depth.</summary>
-internal sealed class HeldEdits
+internal sealed class HeldEdits(Func<INamedTypeSymbol, IEnumerable<INamedTypeSymbol>> casesOf)
 {
     private const int Several = 2;
 
@@ -22,7 +23,15 @@ internal sealed class HeldEdits
         call.TargetMethod.Name == name && ContextForms.Resolve(call.TargetMethod) is { Parameters: [var edit, _, ..] } method
         && CrdtTypes.IsInLibrary(method.ContainingType) && IsEdit(edit.Type);
 
-    public static bool MayBeSeveralIn(ITypeSymbol type) => new HeldEdits().Count(type) >= Several;
+    public static bool MayBeSeveralIn(ITypeSymbol type, Pass pass)
+    {
+        if (new HeldEdits(Unions.PossibleCases).Count(type) < Several)
+            return false;
+        return new HeldEdits(CasesOfRelease07).Count(type) >= Several || pass.Includes(8);
+    }
+
+    private static IEnumerable<INamedTypeSymbol> CasesOfRelease07(INamedTypeSymbol type) =>
+        type.IsAbstract && Unions.ListedCases(type).Any() ? Unions.ListedCases(type) : Unions.DirectlyNestedCases(type);
 
     private int Count(ITypeSymbol type)
     {
@@ -43,7 +52,7 @@ internal sealed class HeldEdits
 
     private int CountInParts(INamedTypeSymbol type)
     {
-        if (Unions.PossibleCases(type).ToList() is { Count: > 0 } cases)
+        if (casesOf(type).ToList() is { Count: > 0 } cases)
             return cases.Max(Count);
         if (type.AllInterfaces.Any(static contract => contract.SpecialType == SpecialType.System_Collections_IEnumerable))
             return Several * type.TypeArguments.Sum(Count);
