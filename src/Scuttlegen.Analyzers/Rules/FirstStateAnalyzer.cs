@@ -95,7 +95,7 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
         if (initials.Find() is { } member)
         {
             var name = $"{member.ContainingType.Name}.{member.Name}";
-            Report(context, Ignored, member, initials.IsCertain(member), name, initials.ReasonFor(member), state.Name, use);
+            Report(Ignored, member, initials.IsCertain(member), name, initials.ReasonFor(member), state.Name, use);
             return true;
         }
 
@@ -112,16 +112,17 @@ public sealed class FirstStateAnalyzer : DiagnosticAnalyzer
             return false;
         var isCertain = first.Asks(state) && constructor.Parameters.All(static parameter => parameter.IsOptional);
         var creation = constructor.Parameters is [var parameter, ..] ? $"new({parameter.Name}: …)" : "new()";
-        Report(context, Skipped, state, isCertain, state.Name, creation, use);
+        Report(Skipped, state, isCertain, state.Name, creation, use);
         return true;
-    }
 
-    // Reported at the store, because an editor shows only the findings that arise in the file that it analyzes.
-    private static void Report(
-        SymbolAnalysisContext context, DiagnosticDescriptor rule, ISymbol cause, bool isCertain, params object[] words)
-    {
-        var severity = RuleDescriptor.SeverityAtLevel07(isCertain, context.Options);
-        context.Report(Diagnostic.Create(rule, context.Symbol.Locations[0], severity, PlacesOf(cause, context), properties: null, words));
+        // Reported at the store, because an editor shows only the findings that arise in the file that it analyzes.
+        void Report(DiagnosticDescriptor rule, ISymbol cause, bool isCertain, params object[] words)
+        {
+            var severity = RuleDescriptor.SeverityAtLevel07(isCertain, context.Options);
+            var found = Diagnostic.Create(rule, context.Symbol.Locations[0], severity, PlacesOf(cause, context), properties: null, words);
+            var wasHidden = initials.BeginsWithFactory || new IgnoredInitials(first.Root, first).BeginsWithFactory;
+            context.ReportSince(found, wasHidden ? 8 : Values.Pass.Oldest);
+        }
     }
 
     private static IEnumerable<Location> PlacesOf(ISymbol cause, SymbolAnalysisContext context) =>

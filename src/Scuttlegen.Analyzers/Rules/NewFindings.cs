@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Rules;
 
@@ -23,22 +24,31 @@ internal static class NewFindings
     /// <summary>Reports a finding under the id that it has in this project. Suppressions of its own rule always apply.</summary>
     /// <param name="context">Where to report.</param>
     /// <param name="found">The finding, with the id of its rule.</param>
-    /// <param name="release">The first release that reports it: 8 for 0.8.0.</param>
+    /// <param name="release">The first release that reports it: 8 for 0.8.0. A finding of <see cref="Pass.Oldest"/> keeps its id.</param>
     public static void ReportSince(this SymbolAnalysisContext context, Diagnostic found, int release)
     {
-        if (CheckLevel.Of(context.Options.AnalyzerConfigOptionsProvider) >= release)
-        {
-            context.Report(found);
-            return;
-        }
+        if (InProject(found, release, context.Compilation, context.Options, context.CancellationToken) is { } shown)
+            context.Report(shown);
+    }
 
+    /// <inheritdoc cref="ReportSince(SymbolAnalysisContext, Diagnostic, int)"/>
+    public static void ReportSince(this CompilationAnalysisContext context, Diagnostic found, int release)
+    {
+        if (InProject(found, release, context.Compilation, context.Options, context.CancellationToken) is { } shown)
+            context.Report(shown);
+    }
+
+    private static Diagnostic? InProject(
+        Diagnostic found, int release, Compilation compilation, AnalyzerOptions options, CancellationToken cancellation)
+    {
+        if (release == Pass.Oldest || CheckLevel.Of(options.AnalyzerConfigOptionsProvider) >= release)
+            return found;
+        if (ShownSeverities.Of([found], compilation, options, cancellation).Values.ToList() is not [var shown])
+            return null;
+
+        var severity = shown == DiagnosticSeverity.Error ? DiagnosticSeverity.Warning : shown;
         var properties = found.Properties.SetItem(EffectRule.RuleProperty, found.Id);
         var message = found.GetMessage(CultureInfo.InvariantCulture);
-        foreach (var shown in ShownSeverities.Of([found], context.Compilation, context.Options, context.CancellationToken).Values)
-        {
-            var severity = shown == DiagnosticSeverity.Error ? DiagnosticSeverity.Warning : shown;
-            context.Report(Diagnostic.Create(
-                Descriptor, found.Location, severity, found.AdditionalLocations, properties, message, release, found.Id));
-        }
+        return Diagnostic.Create(Descriptor, found.Location, severity, found.AdditionalLocations, properties, message, release, found.Id);
     }
 }

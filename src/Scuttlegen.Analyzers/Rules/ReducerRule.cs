@@ -91,10 +91,7 @@ internal abstract class ReducerRule(DiagnosticDescriptor descriptor, bool needsC
             var places = new[] { at.Syntax, source.Syntax }.Distinct().Select(static node => node.GetLocation());
             var found = Diagnostic.Create(
                 descriptor, Sites.LocationOf(site), severity, places, properties: null, [entry, sink, frame.PathTo(sink), .. more]);
-            if (isOldest)
-                context.Report(found);
-            else
-                context.ReportSince(found, frame.Pass.Release);
+            context.ReportSince(found, frame.Pass.Release);
         }
 
         public void Report(IOperation at, Frame frame, ISymbol sink, params string[] more) => Report(at, frame, MemberNames.Of(sink), more);

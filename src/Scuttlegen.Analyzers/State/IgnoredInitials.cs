@@ -13,20 +13,10 @@ internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
 
     private bool IsRoot => IsState(first.Root);
 
-    public ISymbol? Find()
-    {
-        if (IsChosenByRoot())
-            return null;
+    /// <summary>Whether the first candidate needs arguments. 0.7.0 reported that method, and looked no further.</summary>
+    public bool BeginsWithFactory => Candidates().Take(1).Any(IsFactory);
 
-        var inherited = state.BaseType?.GetMembers("Initial") ?? [];
-        return state.GetMembers()
-            .Concat(inherited)
-            .Concat(first.Store.GetMembers())
-            .Where(LooksInitial)
-            .Where(member => !first.Uses(member))
-            .OrderByDescending(static member => member.Name == "Initial")
-            .FirstOrDefault(MayDiffer);
-    }
+    public ISymbol? Find() => Candidates().FirstOrDefault(static member => !IsFactory(member));
 
     /// <summary>The code with which Fluxor begins this state, if the store begins with another value.</summary>
     public IMethodSymbol? FindInFeature()
@@ -55,6 +45,24 @@ internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
         _ => $"the first value of '{first.Root.Name}' does not use it",
     };
 
+    private static bool IsFactory(ISymbol member) =>
+        member is IMethodSymbol method && method.Parameters.Any(static parameter => !parameter.IsOptional);
+
+    private IEnumerable<ISymbol> Candidates()
+    {
+        if (IsChosenByRoot())
+            return [];
+
+        var inherited = state.BaseType?.GetMembers("Initial") ?? [];
+        return state.GetMembers()
+            .Concat(inherited)
+            .Concat(first.Store.GetMembers())
+            .Where(LooksInitial)
+            .Where(member => !first.Uses(member))
+            .OrderByDescending(static member => member.Name == "Initial")
+            .Where(MayDiffer);
+    }
+
     /// <summary>Whether the root's code has chosen a value for this slice.</summary>
     private bool IsChosenByRoot() => !first.Asks(state) && !first.ValuesOf(state).All(FirstState.IsBlank);
 
@@ -63,8 +71,6 @@ internal sealed class IgnoredInitials(INamedTypeSymbol state, FirstState first)
         if (member.IsImplicitlyDeclared)
             return false;
         if (FirstState.TypeOf(member) is null)
-            return false;
-        if (member is IMethodSymbol factory && factory.Parameters.Any(static parameter => !parameter.IsOptional))
             return false;
         if (member.Name == "Initial")
             return GivesState(member) || IsStaticMemberOfState(member);
