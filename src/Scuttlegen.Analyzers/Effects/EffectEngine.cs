@@ -5,6 +5,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Diagnostics;
 using Scuttlegen.Analyzers.Entries;
 using Scuttlegen.Analyzers.Flow;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Effects;
 
@@ -16,6 +17,8 @@ internal sealed class EffectEngine
 {
     private static readonly ConditionalWeakTable<Compilation, EffectEngine> Engines = new();
 
+    private readonly Pass _pass;
+    private readonly Lazy<EffectEngine> _nextPass;
     private readonly Bodies _bodies;
     private readonly FactsReader _reader;
     private readonly Statics _statics;
@@ -28,8 +31,10 @@ internal sealed class EffectEngine
     private readonly ConcurrentDictionary<Callee, MethodFacts> _facts = new();
     private readonly ConcurrentDictionary<Entry, ImmutableArray<Finding>> _findings = new();
 
-    private EffectEngine(Compilation compilation, AnalyzerOptions? options)
+    private EffectEngine(Compilation compilation, AnalyzerOptions? options, Pass pass)
     {
+        _pass = pass;
+        _nextPass = new(() => new EffectEngine(compilation, options, new Pass(pass.Release + 1)));
         _suppressions = new Suppressions(compilation);
         Entries = new EntryFinder(compilation, options, FactsOf);
         var bodies = _bodies = Bodies.For(compilation);
@@ -42,19 +47,21 @@ internal sealed class EffectEngine
         var program = new ProgramReach(nearest, _horizon.FactsOf);
         var detailed = ContextOf(FactsOf, bindsTypes: true);
         _detailed = new Summaries(detailed, FactsOf, program, _suppressions, Depth.Detailed);
-        var byCode = new FlowContext(compilation, bodies, detailed.Calls, _statics, Entries, apis) { ReadsLibraries = true };
+        var byCode = new FlowContext(compilation, bodies, detailed.Calls, _statics, Entries, apis, pass) { ReadsLibraries = true };
         _libraryChanges = new(_detailed, new Summaries(byCode, FactsOf, program, _suppressions, Depth.Detailed), byCode, _suppressions);
         Libraries = apis.Libraries.Objects;
         _quick = new Summaries(ContextOf(FactsOf, bindsTypes: false), FactsOf, program, _suppressions, Depth.Quick);
         _nearest = new Summaries(nearest, _horizon.FactsOf, program, _suppressions, Depth.Nearest);
 
         FlowContext ContextOf(Func<Callee, CancellationToken, MethodFacts> factsOf, bool bindsTypes) =>
-            new(compilation, bodies, new CallGraph(dispatch, factsOf, bindsTypes), _statics, Entries, apis);
+            new(compilation, bodies, new CallGraph(dispatch, factsOf, bindsTypes), _statics, Entries, apis, pass);
     }
 
     /// <summary>The engine that all rules share. It lives as long as the compilation. The options are the same for all rules.</summary>
     public static EffectEngine For(Compilation compilation, AnalyzerOptions? options = null) =>
-        Engines.TryGetValue(compilation, out var engine) ? engine : Engines.GetValue(compilation, key => new EffectEngine(key, options));
+        Engines.TryGetValue(compilation, out var engine)
+            ? engine
+            : Engines.GetValue(compilation, key => new EffectEngine(key, options, new Pass(Pass.Oldest)));
 
     /// <summary>Where the analysis begins.</summary>
     public EntryFinder Entries { get; }
@@ -74,13 +81,13 @@ internal sealed class EffectEngine
     /// <summary>The places in an entry point's own source that lead to effects, one per place and cause.</summary>
     public ImmutableArray<Finding> FindingsIn(Entry entry, CancellationToken cancellation) => _findings.GetOrAdd(entry, _ =>
     {
-        var summaries = Solve(entry.Callee, cancellation);
-        var findings = new FindingsReader(summaries, _suppressions).Read(entry, cancellation);
-        if (summaries == _detailed)
-            findings = _libraryChanges.Correct(findings, entry, cancellation);
-        return entry.Kind.IsForeign
-            ? [.. findings.Select(new ForeignFindings(entry, _bodies, cancellation).Weigh).OfType<Finding>()]
-            : findings;
+        var known = FindingsOfThisPass(entry, cancellation);
+        if (_pass.Skips == 0)
+            return known;
+
+        // Summaries are shared, so a skip for any entry point may concern this one.
+        return [.. _nextPass.Value.FindingsIn(entry, cancellation)
+            .Select(found => known.Any(older => older.Covers(found)) ? found : found.Since(_pass.Release + 1))];
     });
 
     /// <summary>What running the member may do, in itself or through whatever it runs.</summary>
@@ -89,6 +96,17 @@ internal sealed class EffectEngine
 
     /// <summary>What the member does with the objects it is given.</summary>
     public FlowSummary FlowOf(ISymbol member, CancellationToken cancellation) => Summarize(member, cancellation).Flow;
+
+    private ImmutableArray<Finding> FindingsOfThisPass(Entry entry, CancellationToken cancellation)
+    {
+        var summaries = Solve(entry.Callee, cancellation);
+        var findings = new FindingsReader(summaries, _suppressions).Read(entry, cancellation);
+        if (summaries == _detailed)
+            findings = _libraryChanges.Correct(findings, entry, cancellation);
+        return entry.Kind.IsForeign
+            ? [.. findings.Select(new ForeignFindings(entry, _bodies, cancellation).Weigh).OfType<Finding>()]
+            : findings;
+    }
 
     private Summaries Solve(Callee member, CancellationToken cancellation)
     {

@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.Values;
 
 namespace Scuttlegen.Analyzers.Flow;
 
@@ -10,11 +11,12 @@ namespace Scuttlegen.Analyzers.Flow;
 /// </summary>
 internal static class KeyChase
 {
-    public static bool IsIn(IArgumentOperation argument, ISymbol caller)
+    public static bool IsIn(IArgumentOperation argument, ISymbol caller, Pass pass)
     {
         if (argument.Parameter?.OriginalDefinition is not { } next || IsCollection(next.Type)) return false;
         var isDirect = SymbolEqualityComparer.Default.Equals(next.ContainingSymbol, caller.OriginalDefinition);
-        return OriginsOf(argument.Value).SelectMany(KeysOf).SelectMany(OriginsOf).OfType<IParameterReferenceOperation>()
+        return OriginsOf(argument.Value, pass).SelectMany(KeysOf).SelectMany(key => OriginsOf(key, pass))
+            .OfType<IParameterReferenceOperation>()
             .Any(key => isDirect
                 ? SymbolEqualityComparer.Default.Equals(key.Parameter, next)
                 : SymbolEqualityComparer.Default.Equals(key.Parameter.Type, next.Type));
@@ -32,9 +34,9 @@ internal static class KeyChase
             : [];
 
     /// <summary>The operations from which a value is computed, also through variables. Conditions only choose among values.</summary>
-    private static HashSet<IOperation> OriginsOf(IOperation value)
+    private static HashSet<IOperation> OriginsOf(IOperation value, Pass pass)
     {
-        var body = Values.Body.Around(value);
+        var body = Body.Around(value);
         var found = new HashSet<IOperation>();
         for (var open = new Stack<IOperation>([value]); open.Count > 0;)
         {
@@ -42,7 +44,9 @@ internal static class KeyChase
             if (!found.Add(operation)) continue;
             var sources = operation switch
             {
-                ILocalReferenceOperation { Local: var local } => body.AllGivenTo(local).Select(static given => SourceOf(given.Value)),
+                ILocalReferenceOperation { Local: var local } => body.AllGivenTo(local)
+                    .Where(given => given.Value is not IArgumentOperation { Parameter.RefKind: RefKind.Ref } || pass.Includes(8))
+                    .Select(static given => SourceOf(given.Value)),
                 IParameterReferenceOperation { Parameter: var given } => [SequenceOf(given, operation)],
                 IConditionalOperation choice => [choice.WhenTrue, choice.WhenFalse],
                 _ => operation.ChildOperations,

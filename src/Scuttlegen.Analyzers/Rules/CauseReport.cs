@@ -77,8 +77,10 @@ internal sealed class CauseReport
                 [.. same.SelectMany(static one => one.Findings)], place, cause.Severity,
                 cause.Links.Where(link => !link.Equals(place)).Take(MaxLinks),
                 [.. same.Skip(1).Select(static other => other.Findings[0].Finding.Effect.Sink.GetLocation())]);
-            if (told.Add((cause.Rule, place.SourceTree, place.GetLineSpan().StartLinePosition.Line, diagnostic.GetMessage(null))))
-                context.Report(AddedEffects.Limit(diagnostic, context.Compilation, context.Options, context.CancellationToken));
+            if (!told.Add((cause.Rule, place.SourceTree, place.GetLineSpan().StartLinePosition.Line, diagnostic.GetMessage(null))))
+                continue;
+            var limited = AddedEffects.Limit(diagnostic, context.Compilation, context.Options, context.CancellationToken);
+            context.ReportSince(limited, cause.Findings[0].Finding.Release);
         }
     }
 

@@ -68,7 +68,7 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
 
     /// <inheritdoc/>
     public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
-        [.. Rules.Select(static rule => rule.SupportedDiagnostic), DeterminismDescriptors.ImplicitEffect];
+        [.. Rules.Select(static rule => rule.SupportedDiagnostic), DeterminismDescriptors.ImplicitEffect, NewFindings.Descriptor];
 
     /// <summary>The rule that reports a category of effects.</summary>
     internal static DiagnosticDescriptor RuleOf(EffectCategory category) => Rules.First(rule => rule.Category == category).SupportedDiagnostic;
@@ -123,8 +123,11 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
                 found.RemoveAll(static one => !one.IsReportedAtOnce);
             }
 
-            foreach (var diagnostic in rule.AtEntry(found))
-                context.Report(AddedEffects.Limit(diagnostic, context.Compilation, context.Options, context.CancellationToken));
+            foreach (var (diagnostic, release) in rule.AtEntry(found))
+            {
+                var limited = AddedEffects.Limit(diagnostic, context.Compilation, context.Options, context.CancellationToken);
+                context.ReportSince(limited, release);
+            }
         }
     }
 }

@@ -88,7 +88,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     /// Reports what is found in one entry point at its own lines: each place once, by the nearest use behind it, and no message twice on a
     /// line.
     /// </summary>
-    public IEnumerable<Diagnostic> AtEntry(IEnumerable<EntryFinding> findings) => findings
+    public IEnumerable<(Diagnostic Found, int Release)> AtEntry(IEnumerable<EntryFinding> findings) => findings
         .GroupBy(static found => (found.Finding.Site, found.Finding.Effect.IsImplicit))
         .Select(static behind => behind.OrderBy(static found => found.Finding.Trace).ToList())
         .GroupBy(static behind => (Sites.LocationOf(behind[0].Finding.Site).GetLineSpan().StartLinePosition.Line, behind[0].Finding.Path))
@@ -101,7 +101,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
                 properties = properties.Add(DirectProperty, "");
             if (sinks.Count > 1)
                 properties = properties.Add(SinksProperty, sinks.Count.ToString(CultureInfo.InvariantCulture));
-            return Diagnostic.Create(
+            var diagnostic = Diagnostic.Create(
                 DescriptorOf(first),
                 Sites.LocationOf(first.Finding.Site),
                 sinks,
@@ -110,6 +110,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
                 NameOf(first.Finding.Trace),
                 first.Finding.Path,
                 InsteadOf(first, ""));
+            return (diagnostic, first.Finding.Release);
         });
 
     /// <summary>Reports findings that have one cause together.</summary>
