@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Scuttlegen.Analyzers.Tests.Upgrades;
 
-/// <summary>Compares the findings of this checkout with those of each release, at each of its levels. An upgrade must fail no build.</summary>
+/// <summary>Compares this checkout's findings with those of each release, at each of its levels. An upgrade must fail no build.</summary>
 public sealed class FindingsComparison(ITestOutputHelper output)
 {
     private const string Advice = "Below the check level of its release, a new finding of an older rule must be SCUT0050: report it with "
@@ -50,7 +50,7 @@ public sealed class FindingsComparison(ITestOutputHelper output)
 
     /// <summary>
     /// A level of a release includes its earlier ones, so a finding that it had at a lower level is not new. The release builds the project
-    /// again only if such findings do not cover those of this checkout. That saves a third of the time.
+    /// again only if such findings do not cover those of this checkout. That saves most of its builds.
     /// </summary>
     private static async Task<List<Upgrade>> UpgradeAsync(SampleProject project, Toolkit release, Dictionary<string, List<Diagnostic>> now)
     {

@@ -53,9 +53,10 @@ internal static class SampleProjects
         var parts = example.Source.Split(ExampleTest.EndOfLibrary);
         var libraries = parts.SkipLast(1).Select(static source => LibraryFolder.Library("Domain", source).ToMetadataReference());
         var isContract = IsOfContract(example.Id) || example.Text?.StartsWith('"') == true;
+        var textName = isContract ? "WireContract.Shipped.txt" : "ScuttlegenApis.txt";
         return new SampleProject([(example.Path, parts[^1])])
         {
-            Texts = example.Text is null ? [] : [new ListFile(example.Text, isContract ? "WireContract.Shipped.txt" : "ScuttlegenApis.txt")],
+            Texts = example.Text is null ? [] : [new ListFile(example.Text, textName)],
             References = [.. libraries, .. example.Frameworks],
         };
     }

@@ -5,7 +5,7 @@ using Scuttlegen.Analyzers.Tests.Testing;
 
 namespace Scuttlegen.Analyzers.Tests.Upgrades;
 
-/// <summary>What a project at one check level notices if it goes from a release to this checkout, with and without the strict preset.</summary>
+/// <summary>The findings that a project gains by going from a release to this checkout, with and without the strict preset.</summary>
 internal sealed class Upgrade
 {
     /// <param name="project">The project.</param>
