@@ -160,7 +160,7 @@ public sealed class RuleTable
             .Select(static field => ((DiagnosticDescriptor)field.GetValue(null)!).Id);
         var special = RulesOf<EffectRule>().Select(static rule => ((EffectRule)Activator.CreateInstance(rule)!).SupportedDiagnostic.Id);
         Assert.Equal(
-            described.Concat(special).Order(StringComparer.Ordinal),
+            described.Concat(special).Append(RuleIds.NewFinding).Order(StringComparer.Ordinal),
             new EffectAnalyzer().SupportedDiagnostics.Select(static descriptor => descriptor.Id).Order(StringComparer.Ordinal));
     }
 
