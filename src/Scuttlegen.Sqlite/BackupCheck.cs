@@ -11,12 +11,7 @@ internal static class BackupCheck
     {
         try
         {
-            using var reader = LogReader.Open(backup);
-            reader.ReadCut();
-            reader.ReadProofs();
-            reader.CheckValues(cancellationToken);
-            foreach (var _ in reader.ReadBatches()) cancellationToken.ThrowIfCancellationRequested();
-            reader.CheckStructure();
+            LogReader.CheckCopy(backup, cancellationToken);
         }
         catch (FeedStorageException damage) when (damage.Error == FeedStorageError.Damaged)
         {
@@ -27,10 +22,6 @@ internal static class BackupCheck
                 + "log with 'scuttlegen log verify'. If it is damaged, restore a backup or use 'scuttlegen log recover'. Otherwise check "
                 + "the disk of the backups.",
                 damage);
-        }
-        finally
-        {
-            File.Delete(backup + "-lock");
         }
     }
 }

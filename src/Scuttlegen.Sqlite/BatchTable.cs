@@ -14,6 +14,9 @@ internal sealed class BatchTable
     private const int BytesPerRead = 1024 * 1024;
     private const int BatchesPerRead = 1024;
 
+    // An entry has up to about 16 bytes. It is written to the write-ahead log, and later to the file.
+    private const int IndexBytesPerBatch = 32;
+
     private readonly LogFile _file;
     private readonly StoredSources _sources;
     private readonly Statement _begin;
@@ -67,6 +70,12 @@ internal sealed class BatchTable
     /// <summary>Whether the log is a copy, and nothing was done about that yet (<see cref="Record"/>).</summary>
     public bool IsCopy => _home.IsCopy;
 
+    /// <summary>Whether the write-ahead log is known to belong to the file. Until then, the two must not be written together.</summary>
+    /// <exception cref="FeedStorageException">The file is damaged there, or cannot be read.</exception>
+    public bool MayRewrite => !_file.IsDamaged && (!_file.HadLog || _wasRead || _token.ProvesLog());
+
+    private bool HasIndex => _file.HasInSchema("batch_by_sequence");
+
     /// <summary>Appends batches, all or none.</summary>
     /// <exception cref="ArgumentException">A batch's header is none.</exception>
     /// <exception cref="FeedStorageException">They could not be made durable.</exception>
@@ -86,6 +95,7 @@ internal sealed class BatchTable
     /// <exception cref="FeedStorageException">That could not be written.</exception>
     public void NoteSaved(ReadOnlyMemory<byte> state, long end)
     {
+        if (!HasIndex) RequireSpaceForIndex();
         InTransaction(() => _saved.Write(state.Span, end));
         RenewToken();
     }
@@ -98,10 +108,11 @@ internal sealed class BatchTable
     /// <exception cref="FeedStorageException">The file is damaged, or the index could not be written.</exception>
     public void EnsureIndex()
     {
-        if (_file.HasInSchema("batch_by_sequence")) return;
+        if (HasIndex) return;
+        RequireSpaceForIndex();
 
         // The batches were not read yet. In a damaged file, the new pages could overwrite some.
-        _file.CheckStructure(withIndexes: false);
+        LogStructure.CheckPages(_file);
         InTransaction(() => _file.Execute(SavedEnd.CreateIndex));
     }
 
@@ -140,7 +151,6 @@ internal sealed class BatchTable
     {
         InTransaction(() => _setReplays.Bind(1, 0L).Run());
         if (_wasRead && _cuts.HasRemains) _cuts.RemoveRemains();
-        else new LogRewrite(_file).DeleteCopy();
         if (_saved.Exists) RenewToken();
     }
 
@@ -298,6 +308,8 @@ internal sealed class BatchTable
         }
     }
 
+    private void RequireSpaceForIndex() => FreeSpace.Require(_file.Path, IndexBytesPerBatch * End, "The index of the batches");
+
     private void RenewToken()
     {
         if (_wasRead && !_file.IsDamaged) _token.Renew();
@@ -359,6 +371,20 @@ internal sealed class BatchTable
         }
 
         return batch;
+    }
+
+    /// <summary>Whether batches that were read for a range of sequences lack none of these.</summary>
+    public static bool AreWhole(IReadOnlyList<StoredBatch> batches, ulong firstSequence, ulong lastSequence)
+    {
+        var next = firstSequence;
+        foreach (var batch in batches)
+        {
+            // A batch may have been stored twice.
+            var (first, count) = RangeOf(batch.Header.Span);
+            if (first == next) next += count;
+        }
+
+        return next > lastSequence;
     }
 
     /// <summary>The first sequence of a batch and how many updates it says it holds; 0 for what it does not say.</summary>

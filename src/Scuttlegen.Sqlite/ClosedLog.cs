@@ -1,5 +1,5 @@
 using Microsoft.Data.Sqlite;
-using Scuttlegen.Wire;
+using SQLitePCL;
 
 namespace Scuttlegen.Sqlite;
 
@@ -10,63 +10,55 @@ internal static class ClosedLog
     // the file may look damaged.
     private const int MaxAttempts = 200;
 
-    /// <summary>Reads the batches of a source that begin in a range of sequences.</summary>
+    /// <summary>Reads the batches of a source that begin in a range of sequences. A store can open the log meanwhile.</summary>
     /// <exception cref="FeedStorageException">
     /// The file is gone or damaged, or cannot be read. Or another store has opened it, and writes to it without pause.
     /// </exception>
     public static List<StoredBatch> Read(string path, Source source, ulong firstSequence, ulong lastSequence)
     {
-        for (var attempt = 1; ; attempt++)
+        var range = new Range(path, source, firstSequence, lastSequence);
+        var walBefore = DescribeWal(path);
+        for (var attempt = 1; attempt <= MaxAttempts; attempt++)
         {
-            try
-            {
-                var batches = TryRead(path, source, firstSequence, lastSequence);
-                if (attempt == MaxAttempts || AreWhole(batches, firstSequence, lastSequence)) return batches;
-            }
-            catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
-            {
-                if (attempt == MaxAttempts) throw IsOpen(path) ? SqliteErrors.InUse(path, failure) : failure;
-            }
+            if (range.TryRead(Connect) is { } batches) return batches;
 
+            // After a full disk, the file may be complete only with its write-ahead log. Each connection reads all of that.
+            if (attempt == 1 && walBefore is not null && range.TryRead(ConnectWithWal) is { } joined) return joined;
             Thread.Yield();
         }
-    }
 
-    /// <summary>Whether no sequence is missing.</summary>
-    private static bool AreWhole(List<StoredBatch> batches, ulong firstSequence, ulong lastSequence)
-    {
-        var next = firstSequence;
-        foreach (var batch in batches)
-        {
-            // A batch may have been stored twice.
-            var (first, count) = BatchTable.RangeOf(batch.Header.Span);
-            if (first == next) next += count;
-        }
-
-        return next > lastSequence;
-    }
-
-    private static bool IsOpen(string path)
-    {
+        // The last attempt takes long, because it does without the indexes, which may be damaged.
+        var hasWal = DescribeWal(path) is not null;
         try
         {
-            LogLock.Take(path).Dispose();
-            return false;
+            return range.Read(hasWal ? ConnectWithWal : Connect, usesIndexes: false);
         }
-        catch (FeedStorageException held) when (held.Error == FeedStorageError.InUse)
+        catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged && hasWal)
         {
-            return true;
+            throw DescribeWal(path) == walBefore ? SqliteErrors.UnreadableWhileClosed(path, failure) : SqliteErrors.InUse(path, failure);
         }
     }
 
     /// <summary>Opens the file without its write-ahead log. It takes no lock, so another store can open the log meanwhile.</summary>
     /// <exception cref="FeedStorageException">It cannot be opened.</exception>
-    public static SqliteConnection Connect(string path)
+    public static SqliteConnection Connect(string path) => Open(path, "immutable=1");
+
+    /// <summary>Opens the file with its write-ahead log, without a lock or shared memory. It changes neither of them.</summary>
+    private static SqliteConnection ConnectWithWal(string path)
+    {
+        var unlocked = OperatingSystem.IsWindows() ? "win32-none" : DatabaseLock.UnlockedAccess;
+        var connection = Open(path, "vfs=" + unlocked);
+        _ = raw.sqlite3_db_config(connection.Handle!, raw.SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1, out _);
+        _ = raw.sqlite3_exec(connection.Handle!, "PRAGMA locking_mode = EXCLUSIVE");
+        return connection;
+    }
+
+    private static SqliteConnection Open(string path, string parameter)
     {
         var options = new SqliteConnectionStringBuilder
         {
             // Separators are escaped too. SQLite refuses a URI with a host, as that of a network share has.
-            DataSource = $"file:{Uri.EscapeDataString(path)}?immutable=1",
+            DataSource = $"file:{Uri.EscapeDataString(path)}?{parameter}",
             Mode = SqliteOpenMode.ReadOnly,
             Pooling = false,
         };
@@ -83,17 +75,40 @@ internal static class ClosedLog
         }
     }
 
-    private static List<StoredBatch> TryRead(string path, Source source, ulong firstSequence, ulong lastSequence)
+    /// <summary>Changes whenever a store writes; <see langword="null"/> if no write-ahead log has any content.</summary>
+    private static (long Length, DateTime Written)? DescribeWal(string path) =>
+        new FileInfo(path + "-wal") is { Exists: true, Length: > 0 } wal ? (wal.Length, wal.LastWriteTimeUtc) : null;
+
+    private sealed record Range(string Path, Source Source, ulong First, ulong Last)
     {
-        using var connection = Connect(path);
-        Span<byte> bytes = stackalloc byte[Source.Size];
-        source.CopyTo(bytes);
-        using var find = new Statement(connection.Handle!, path, "SELECT id FROM source WHERE source = ?1");
-        List<StoredBatch> batches = [];
-        if (!find.Bind(1, bytes).Step()) return batches;
-        using var select = new Statement(connection.Handle!, path, BatchTable.SelectRange);
-        select.Bind(1, find.GetInt64(0)).Bind(2, long.CreateSaturating(firstSequence)).Bind(3, long.CreateSaturating(lastSequence));
-        while (select.Step()) batches.Add(BatchTable.ReadRow(select, path, source));
-        return batches;
+        /// <returns><see langword="null"/> if the file looks damaged, or lacks a sequence.</returns>
+        public List<StoredBatch>? TryRead(Func<string, SqliteConnection> connect)
+        {
+            try
+            {
+                var batches = Read(connect, usesIndexes: true);
+                return BatchTable.AreWhole(batches, First, Last) ? batches : null;
+            }
+            catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
+            {
+                return null;
+            }
+        }
+
+        public List<StoredBatch> Read(Func<string, SqliteConnection> connect, bool usesIndexes)
+        {
+            using var connection = connect(Path);
+            Span<byte> bytes = stackalloc byte[Source.Size];
+            Source.CopyTo(bytes);
+            using var find = new Statement(connection.Handle!, Path, Query("SELECT id FROM source WHERE source = ?1"));
+            List<StoredBatch> batches = [];
+            if (!find.Bind(1, bytes).Step()) return batches;
+            using var select = new Statement(connection.Handle!, Path, Query(BatchTable.SelectRange));
+            select.Bind(1, find.GetInt64(0)).Bind(2, long.CreateSaturating(First)).Bind(3, long.CreateSaturating(Last));
+            while (select.Step()) batches.Add(BatchTable.ReadRow(select, Path, Source));
+            return batches;
+
+            string Query(string sql) => usesIndexes ? sql : sql.Replace(" WHERE", " NOT INDEXED WHERE", StringComparison.Ordinal);
+        }
     }
 }

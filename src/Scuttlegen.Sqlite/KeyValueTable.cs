@@ -60,7 +60,7 @@ internal sealed class KeyValueTable(LogFile file)
         Change(delete.BindText(1, key));
     }
 
-    /// <summary>Checks that each value is intact, and is found by its key.</summary>
+    /// <summary>Checks that each value is intact. It does not use their index.</summary>
     /// <exception cref="FeedStorageException">A value is damaged, or cannot be read.</exception>
     public void Check(CancellationToken cancellationToken)
     {
@@ -70,10 +70,22 @@ internal sealed class KeyValueTable(LogFile file)
         {
             cancellationToken.ThrowIfCancellationRequested();
             _ = ReadRow(select);
-            var key = select.GetText(0);
-            if (!Read(key, static _ => true))
-                throw SqliteErrors.Damaged(file.Path, $"the value '{key}' is missing in the index of keys");
         }
+    }
+
+    /// <summary>
+    /// Whether the table or its index is damaged. A value may then seem to be missing. A large table is not checked: an opening must not
+    /// take as long as reading all rooms of a shared file, or all attachments.
+    /// </summary>
+    /// <exception cref="FeedStorageException">The table is damaged, or cannot be read.</exception>
+    public bool LooksDamaged()
+    {
+        const int mostRows = 16 * 1024, mostBytes = 16 * 1024 * 1024;
+        if (!Exists) return false;
+        var (rows, bytes) = file.Query(
+            $"SELECT count(*), sum(size) FROM (SELECT length(value) AS size FROM key_value LIMIT {mostRows + 1})",
+            static row => (row.GetInt64(0), row.GetInt64(1)));
+        return rows <= mostRows && bytes <= mostBytes && !LogStructure.IsIntact(file, "key_value");
     }
 
     private Statement Prepare(string sql) => new(file.Database, file.Path, sql);

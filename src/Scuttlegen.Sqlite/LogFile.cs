@@ -80,6 +80,10 @@ internal sealed class LogFile : IDisposable
     /// <summary>How far this peer has written, as remembered beside the log.</summary>
     public LogMarks Marks => _lock.Marks;
 
+    /// <summary>The size that the file has once its write-ahead log is written back.</summary>
+    /// <exception cref="FeedStorageException">The file cannot be read.</exception>
+    public long Bytes => Query("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size", static row => row.GetInt64(0));
+
     public sqlite3 Database => _connection.Handle!;
 
     /// <summary>Opens the log at <paramref name="path"/>, or creates it if the file is missing or empty.</summary>
@@ -244,6 +248,9 @@ internal sealed class LogFile : IDisposable
 
     private void OpenOrCreate(StoreId store, Source selfOfNew)
     {
+        // A process that has ended while it wrote these may have left them with the disk's last bytes.
+        new StateFile(Path).DeleteUnfinished();
+        new LogRewrite(this).DeleteCopy();
         if (HadLog) TokenWithoutLog = WalToken.ReadFromFile(Path);
         Connect();
 
@@ -312,12 +319,15 @@ internal sealed class LogFile : IDisposable
     public bool HasInSchema(string name) =>
         Query($"SELECT count(*) FROM sqlite_schema WHERE name = '{name}'", static row => row.GetInt64(0)) > 0;
 
-    /// <summary>Checks SQLite's pages, and with <paramref name="withIndexes"/> also whether the indexes match their tables.</summary>
-    /// <exception cref="FeedStorageException">The file is damaged, or cannot be read.</exception>
-    public void CheckStructure(bool withIndexes)
+    /// <summary>The tables and indexes that statements have created, in that order.</summary>
+    /// <exception cref="FeedStorageException">The schema cannot be read.</exception>
+    public List<(string Type, string QuotedName, string Definition)> ListSchema()
     {
-        var answer = Query(withIndexes ? "PRAGMA integrity_check(1)" : "PRAGMA quick_check(1)", static row => row.GetText(0));
-        if (answer != "ok") throw SqliteErrors.Damaged(Path, answer.ReplaceLineEndings(" "));
+        List<(string, string, string)> schema = [];
+        using var select = new Statement(
+            Database, Path, "SELECT type, format('\"%w\"', name), sql FROM main.sqlite_schema WHERE sql IS NOT NULL");
+        while (select.Step()) schema.Add((select.GetText(0), select.GetText(1), select.GetText(2)));
+        return schema;
     }
 
     /// <summary>Reads the one row of an answer.</summary>

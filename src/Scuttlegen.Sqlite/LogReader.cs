@@ -77,13 +77,31 @@ internal sealed class LogReader : IDisposable
     /// <inheritdoc cref="KeyValueTable.Check"/>
     public void CheckValues(CancellationToken cancellationToken) => new KeyValueTable(_file).Check(cancellationToken);
 
-    /// <summary>Checks SQLite's pages and indexes.</summary>
-    /// <exception cref="FeedStorageException">They are damaged.</exception>
-    public void CheckStructure() => _file.CheckStructure(withIndexes: true);
+    /// <inheritdoc cref="LogStructure.FindDamage"/>
+    public StructuralDamage? FindStructuralDamage() => LogStructure.FindDamage(_file);
+
+    /// <summary>Reads everything in a complete file, and deletes the file that has locked it meanwhile.</summary>
+    /// <exception cref="FeedStorageException">It is damaged, or cannot be read.</exception>
+    public static void CheckCopy(string path, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var reader = Open(path);
+            reader.ReadCut();
+            reader.ReadProofs();
+            reader.CheckValues(cancellationToken);
+            foreach (var _ in reader.ReadBatches()) cancellationToken.ThrowIfCancellationRequested();
+            if (reader.FindStructuralDamage() is { } damage) throw SqliteErrors.Damaged(path, damage.Description);
+        }
+        finally
+        {
+            File.Delete(path + "-lock");
+        }
+    }
 
     /// <summary>Counts the batches.</summary>
     /// <exception cref="FeedStorageException">The log is damaged.</exception>
-    public long CountBatches() => _file.Query("SELECT count(*) FROM batch", static row => row.GetInt64(0));
+    public long CountBatches() => _file.Query("SELECT count(*) FROM batch NOT INDEXED", static row => row.GetInt64(0));
 
     /// <summary>Reads all batches, in the order in which they were stored.</summary>
     /// <exception cref="FeedStorageException">A batch is damaged or missing.</exception>

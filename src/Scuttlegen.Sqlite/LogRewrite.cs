@@ -17,7 +17,7 @@ internal sealed class LogRewrite(LogFile log)
     {
         try
         {
-            RunOnDisk();
+            RunOnDisk(WriteVacuumed);
         }
         catch (FeedStorageException full) when (full.Error == FeedStorageError.Full)
         {
@@ -28,25 +28,67 @@ internal sealed class LogRewrite(LogFile log)
         log.Execute("PRAGMA wal_checkpoint(TRUNCATE)");
     }
 
+    /// <summary>Does the same as <see cref="Run"/>, and reads no index. The new log is checked before it replaces the old one.</summary>
+    /// <exception cref="FeedStorageException">A row is damaged, there is no room, or the disk fails. The log keeps its content.</exception>
+    public void RunWithNewIndexes()
+    {
+        FreeSpace.Require(log.Path, log.Bytes, "A copy of the log");
+        RunOnDisk(() =>
+        {
+            WriteRows();
+            UseFiles(() => LogReader.CheckCopy(_path, CancellationToken.None));
+        });
+        log.Execute("PRAGMA wal_checkpoint(TRUNCATE)");
+    }
+
     /// <summary>Deletes the new log. A crash may have left one.</summary>
     /// <exception cref="FeedStorageException">The operating system refuses.</exception>
     public void DeleteCopy() => UseFiles(() =>
     {
-        foreach (var file in ((string[])[_path, _path + "-journal"]).Where(File.Exists)) File.Delete(file);
+        foreach (var file in ((string[])[_path, _path + "-journal", _path + "-lock"]).Where(File.Exists)) File.Delete(file);
     });
 
-    private void RunOnDisk()
+    private void RunOnDisk(Action writeCopy)
     {
         DeleteCopy();
         try
         {
             UseFiles(CreateEmpty);
-            using (var vacuum = new Statement(log.Database, log.Path, "VACUUM INTO ?1")) vacuum.BindText(1, _path).Run();
+            writeCopy();
             UseFiles(CopyBack);
         }
         finally
         {
             DeleteCopy();
+        }
+    }
+
+    private void WriteVacuumed()
+    {
+        using var vacuum = new Statement(log.Database, log.Path, "VACUUM INTO ?1");
+        vacuum.BindText(1, _path).Run();
+    }
+
+    private void WriteRows()
+    {
+        using (var attach = new Statement(log.Database, log.Path, "ATTACH ?1 AS copy")) attach.BindText(1, _path).Run();
+        try
+        {
+            log.Execute($"PRAGMA copy.page_size = {DamagedPages.PageSize}; PRAGMA copy.journal_mode = OFF; PRAGMA copy.synchronous = OFF");
+            foreach (var number in (string[])["application_id", "user_version"])
+                log.Execute($"PRAGMA copy.{number} = {log.Query("PRAGMA " + number, static row => row.GetInt64(0))}");
+            foreach (var (type, name, definition) in log.ListSchema())
+            {
+                log.Execute(definition.Insert($"CREATE {type} ".Length, "copy."));
+
+                // Without WHERE, SQLite would copy the indexes as they are.
+                // A damaged index may have let a key in twice. The later row wins.
+                if (type == "table") log.Execute($"INSERT OR REPLACE INTO copy.{name} SELECT * FROM main.{name} NOT INDEXED WHERE true");
+            }
+        }
+        finally
+        {
+            log.Execute("DETACH copy");
         }
     }
 

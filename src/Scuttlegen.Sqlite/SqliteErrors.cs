@@ -39,6 +39,12 @@ internal static class SqliteErrors
         $"The log '{path}' is open already, in this process or in another. A log belongs to one open store at a time: close the other, or give each a path of its own.",
         cause);
 
+    public static FeedStorageException UnreadableWhileClosed(string path, Exception cause) => new(
+        FeedStorageError.Unavailable,
+        path,
+        $"The closed log '{path}' cannot be read together with its write-ahead log. Open the store again, and read its History.",
+        cause);
+
     public static FeedStorageException Missing(string path) => new(
         FeedStorageError.Unavailable, path, $"There is no log '{path}'.");
 

@@ -20,7 +20,8 @@ public sealed partial class SqliteFeedStorage : IErasableStorage
             using (LogLock.Take(path))
             {
                 new StateFile(path).Delete();
-                foreach (var suffix in (string[])["-vacuum", "-vacuum-journal", "-wal", "-shm", ""]) System.IO.File.Delete(path + suffix);
+                foreach (var suffix in (string[])["-vacuum", "-vacuum-journal", "-vacuum-lock", "-wal", "-shm", ""])
+                    System.IO.File.Delete(path + suffix);
             }
 
             System.IO.File.Delete(path + "-lock");

@@ -52,7 +52,16 @@ public sealed partial class SqliteFeedStorage
         {
             return _batches is null
                 ? ClosedLog.Read(LogPath.Resolve(Path), source, firstSequence, lastSequence)
-                : Use(table => table.Read(source, firstSequence, lastSequence));
+                : Use(table => ReadOrRepair(table, source, firstSequence, lastSequence));
         }
+    }
+
+    /// <summary>A damaged index may simply leave out a batch. A read up to the last possible sequence expects no certain number.</summary>
+    private List<StoredBatch> ReadOrRepair(BatchTable table, Source source, ulong firstSequence, ulong lastSequence)
+    {
+        var batches = table.Read(source, firstSequence, lastSequence);
+        var isPlausible = lastSequence >= Wire.WireLimits.MaxSequence || BatchTable.AreWhole(batches, firstSequence, lastSequence);
+        if (isPlausible || !table.MayRewrite || !_repair!.TryRunOnSuspicion()) return batches;
+        return table.Read(source, firstSequence, lastSequence);
     }
 }

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Scuttlegen.Sqlite;
 
@@ -19,6 +21,7 @@ public sealed partial class SqliteFeedStorage
     private readonly List<LogBackup> _backups = [];
     private LogFile? _file;
     private BatchTable? _batches;
+    private IndexRepair? _repair;
 
     /// <summary>Creates the storage; nothing is opened or created yet.</summary>
     /// <param name="path">The file, absolute or relative to the current folder of this moment. Its folder must exist when it is opened.</param>
@@ -35,8 +38,10 @@ public sealed partial class SqliteFeedStorage
     /// <summary>The file's full path.</summary>
     public string Path { get; }
 
-    long Backups.IBackupSource.BackupBytes =>
-        Use(_ => File.Query("SELECT page_count * page_size FROM pragma_page_count, pragma_page_size", static row => row.GetInt64(0)));
+    long Backups.IBackupSource.BackupBytes => Use(_ => File.Bytes);
+
+    /// <summary>Is told when a damaged index is rebuilt. Set it before the storage is opened.</summary>
+    internal ILogger Logger { get; set; } = NullLogger.Instance;
 
     /// <summary>The open file, for tests that make its disk small.</summary>
     internal LogFile File => _file ?? throw NotOpen();
@@ -150,8 +155,18 @@ public sealed partial class SqliteFeedStorage
         WriteBackupAsync(path, verifies: false, cancellationToken);
 
     // An automatic backup displaces an older one, so it must be good.
-    Task Backups.IBackupSource.BackupAsync(string path, CancellationToken cancellationToken) =>
-        WriteBackupAsync(path, verifies: true, cancellationToken);
+    async Task Backups.IBackupSource.BackupAsync(string path, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await WriteBackupAsync(path, verifies: true, cancellationToken).ConfigureAwait(false);
+        }
+        catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
+        {
+            if (!Use(_ => TryRepair())) throw;
+            await WriteBackupAsync(path, verifies: true, cancellationToken).ConfigureAwait(false);
+        }
+    }
 
     private async Task WriteBackupAsync(string path, bool verifies, CancellationToken cancellationToken)
     {
@@ -226,7 +241,7 @@ public sealed partial class SqliteFeedStorage
         lock (_gate)
         {
             var file = _file;
-            (_batches, _file) = (null, null);
+            (_batches, _file, _repair) = (null, null, null);
             foreach (var backup in _backups) backup.LetGo();
             _backups.Clear();
             file?.Close();
@@ -312,12 +327,41 @@ public sealed partial class SqliteFeedStorage
         {
             try
             {
-                return use(Batches);
+                return UseOrRepair(use);
             }
             catch (FeedStorageException failure) when (File.Explain(failure) is var explained && explained != failure)
             {
                 throw explained;
             }
+        }
+    }
+
+    private T UseOrRepair<T>(Func<BatchTable, T> use)
+    {
+        try
+        {
+            return use(Batches);
+        }
+        catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
+        {
+            // Its transaction was rolled back, so it can run again.
+            if (!TryRepair()) throw;
+            return use(Batches);
+        }
+    }
+
+    private bool TryRepair() => Batches.MayRewrite && _repair!.TryRun();
+
+    private void RepairIndexOfValues()
+    {
+        try
+        {
+            if (new KeyValueTable(File).LooksDamaged()) TryRepair();
+        }
+        catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
+        {
+            // The table itself is damaged. Reading a value reports that, and the store opens all the same.
+            Logger.IndexNotRebuilt(Path, failure.Message);
         }
     }
 
@@ -329,17 +373,18 @@ public sealed partial class SqliteFeedStorage
             var file = LogFile.Open(LogPath.Resolve(Path), store);
             try
             {
-                _batches = new BatchTable(file);
+                (_batches, _file, _repair) = (new BatchTable(file), file, new IndexRepair(file, Logger));
+                RepairIndexOfValues();
             }
             catch (Exception refused)
             {
+                (_batches, _file, _repair) = (null, null, null);
                 var failure = file.Explain(refused);
                 file.Dispose();
                 if (failure == refused) throw;
                 throw failure;
             }
 
-            _file = file;
             return file.Self;
         }
     }

@@ -11,4 +11,11 @@ internal static partial class SqliteLog
         "UseSqlite takes a path, not a connection string, so the file's name begins with '{Keyword}'. "
         + "Pass only the path. To keep the data, also rename the files of that name while the store is closed.")]
     public static partial void ConnectionStringAsPath(this ILogger logger, string keyword);
+
+    [LoggerMessage(
+        7002, LogLevel.Warning, "An index of the log '{Path}' was damaged ({Damage}), and was rebuilt. Nothing is lost. Check that disk.")]
+    public static partial void IndexRebuilt(this ILogger logger, string path, string damage);
+
+    [LoggerMessage(7003, LogLevel.Warning, "The indexes of the log '{Path}' could not be rebuilt. {Reason}")]
+    public static partial void IndexNotRebuilt(this ILogger logger, string path, string reason);
 }

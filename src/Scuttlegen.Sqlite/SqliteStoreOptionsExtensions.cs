@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Scuttlegen.Sqlite;
 using Scuttlegen.Storage;
 
@@ -26,7 +27,7 @@ public static class SqliteStoreOptionsExtensions
 
         // Checked here, where the mistake is, and not when the store opens.
         var full = new SqliteFeedStorage(path).Path;
-        return UseFile(options, path, () => new SqliteFeedStorage(full));
+        return UseFile(options, path, logger => new SqliteFeedStorage(full) { Logger = logger });
     }
 
     /// <summary>Keeps the store in a SQLite file that it shares with other stores of this process, such as all rooms of a user.</summary>
@@ -45,7 +46,7 @@ public static class SqliteStoreOptionsExtensions
         var full = Path.GetFullPath(path);
         var former = movedFrom is null ? null : new SqliteFeedStorage(movedFrom).Path;
         if (former == full) throw new ArgumentException($"A log cannot move into its own file '{path}'.", nameof(movedFrom));
-        return UseFile(options, path, () => new NamedLog(full, name, former));
+        return UseFile(options, path, logger => new NamedLog(full, name, former) { Logger = logger });
     }
 
     /// <summary>
@@ -58,17 +59,26 @@ public static class SqliteStoreOptionsExtensions
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(log);
-        return options with { StorageFactory = _ => log };
+        return options with
+        {
+            StorageFactory = final =>
+            {
+                log.Logger = LoggerOf(final);
+                return log;
+            },
+        };
     }
 
     // A connection string is a valid file name, and stores have been kept under such names. So it only gets a warning.
-    private static StoreOptions UseFile(StoreOptions options, string path, Func<IFeedStorage> create) => options with
+    private static StoreOptions UseFile(StoreOptions options, string path, Func<ILogger, IFeedStorage> create) => options with
     {
         StorageFactory = final =>
         {
             var keyword = Array.Find(ConnectionKeywords, word => path.StartsWith(word, StringComparison.OrdinalIgnoreCase));
-            if (keyword is not null) final.LoggerFactory.CreateLogger("Scuttlegen.Sqlite").ConnectionStringAsPath(keyword);
-            return create();
+            if (keyword is not null) LoggerOf(final).ConnectionStringAsPath(keyword);
+            return create(LoggerOf(final));
         },
     };
+
+    private static ILogger LoggerOf(StoreOptions options) => options.LoggerFactory.CreateLogger("Scuttlegen.Sqlite");
 }

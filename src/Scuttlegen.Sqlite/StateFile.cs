@@ -7,6 +7,7 @@ namespace Scuttlegen.Sqlite;
 internal sealed class StateFile(string log)
 {
     private readonly string _path = log + "-state";
+    private readonly string _unfinished = log + "-state-new";
 
     /// <returns>What the file holds; empty if there is none.</returns>
     /// <exception cref="IOException">It cannot be read.</exception>
@@ -22,18 +23,26 @@ internal sealed class StateFile(string log)
         }
     }
 
-    /// <exception cref="IOException">It cannot be written.</exception>
+    /// <summary>Replaces the state. A failure leaves no file of the new one.</summary>
+    /// <exception cref="IOException">It cannot be written, or would take more than half of the disk's free space.</exception>
     public async Task WriteAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken)
     {
         try
         {
+            FreeSpace.Require(log, state.Length, "The saved state");
+
             // Under its own name only when it is complete.
-            await File.WriteAllBytesAsync(_path + "-new", state, cancellationToken).ConfigureAwait(false);
-            File.Move(_path + "-new", _path, overwrite: true);
+            await File.WriteAllBytesAsync(_unfinished, state, cancellationToken).ConfigureAwait(false);
+            File.Move(_unfinished, _path, overwrite: true);
         }
-        catch (UnauthorizedAccessException refused)
+        catch (Exception refused) when (refused is UnauthorizedAccessException or ArgumentOutOfRangeException)
         {
+            // The second type stands for a limit on the size of files.
             throw new IOException(refused.Message, refused);
+        }
+        finally
+        {
+            DeleteUnfinished();
         }
     }
 
@@ -41,10 +50,19 @@ internal sealed class StateFile(string log)
     /// <exception cref="FeedStorageException">The operating system refuses.</exception>
     public void Delete()
     {
+        Delete(_path);
+        DeleteUnfinished();
+    }
+
+    /// <summary>Deletes a state that was not written to its end. Call this only with the log's lock.</summary>
+    /// <exception cref="FeedStorageException">The operating system refuses.</exception>
+    public void DeleteUnfinished() => Delete(_unfinished);
+
+    private void Delete(string file)
+    {
         try
         {
-            File.Delete(_path);
-            File.Delete(_path + "-new");
+            if (File.Exists(file)) File.Delete(file);
         }
         catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
         {

@@ -11,7 +11,7 @@ internal sealed class StoredSources
     /// <exception cref="FeedStorageException">They cannot be read.</exception>
     public StoredSources(LogFile file)
     {
-        var select = file.Prepare("SELECT id, source FROM source");
+        var select = file.Prepare("SELECT id, source FROM source NOT INDEXED");
         while (select.Step())
         {
             var id = select.GetInt64(0);

@@ -195,6 +195,7 @@ public sealed class KeyValueTests : IDisposable
     {
         using var reader = LogReader.Open(Log);
         reader.CheckValues(Cancel);
+        if (reader.FindStructuralDamage() is { } damage) throw SqliteErrors.Damaged(Log, damage.Description);
     }
 
     private void Change(Action<byte[]> damage)

@@ -17,11 +17,11 @@ internal sealed class SmallDisk : IAsyncDisposable
     /// <summary>Whether it is a separate file system.</summary>
     public bool IsReal { get; }
 
-    public static async Task<SmallDisk> CreateAsync(TemporaryFolder parent, bool wantsReal)
+    public static async Task<SmallDisk> CreateAsync(TemporaryFolder parent, bool wantsReal, string size = "512k")
     {
         var folder = Directory.CreateDirectory(parent.Path("disk")).FullName;
         var mayMount = wantsReal && OperatingSystem.IsLinux();
-        return new SmallDisk(folder, mayMount && await RunAsync("mount", "-t", "tmpfs", "-o", "size=512k", "tmpfs", folder));
+        return new SmallDisk(folder, mayMount && await RunAsync("mount", "-t", "tmpfs", "-o", "size=" + size, "tmpfs", folder));
     }
 
     public string Path(string name) => System.IO.Path.Combine(_folder, name);
@@ -37,6 +37,20 @@ internal sealed class SmallDisk : IAsyncDisposable
     {
         if (IsReal) Assert.True(await RunAsync("mount", "-o", "remount,size=16m", _folder));
     }
+
+    /// <summary>The free bytes of the file system.</summary>
+    public long Free => new DriveInfo(_folder).AvailableFreeSpace;
+
+    /// <summary>Lets another file take all of the file system but so many bytes.</summary>
+    public void LeaveFree(long bytes)
+    {
+        Release();
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, PreallocationSize = Free - bytes };
+        new FileStream(Path("ballast"), options).Dispose();
+    }
+
+    /// <summary>Gives back what <see cref="LeaveFree"/> has taken.</summary>
+    public void Release() => File.Delete(Path("ballast"));
 
     public async ValueTask DisposeAsync()
     {

@@ -67,7 +67,7 @@ public sealed class WalTokenTests : IDisposable
             await storage.OpenAsync(Batches.Store, Cancel);
             isTrusted = await storage.FindEndAsync(State, Cancel) is not null;
             if (!isTrusted) return null;
-            storage.File.CheckStructure(withIndexes: true);
+            Assert.Null(LogStructure.FindDamage(storage.File));
             return (await Batches.ReadAllAsync(storage)).Count;
         }
         catch (FeedStorageException) when (!isTrusted)

@@ -174,6 +174,25 @@ public sealed class CutLogTests : IAsyncDisposable
         "--key", _place.CopyOfRelease("author.key", $"{Guid.NewGuid()}.key"),
     ];
 
+    [Fact]
+    public async Task A_damaged_index_is_reported_and_a_recovery_rebuilds_it()
+    {
+        var log = _place["log.db"];
+        await using (var closed = await CutAsync()) await closed.DispatchAsync(new Noted("after"), Cancel);
+
+        // The third page is the index of the sources. Its last byte belongs to the only entry.
+        var bytes = await File.ReadAllBytesAsync(log, Cancel);
+        bytes[(3 * DamagedPages.PageSize) - 1] ^= 1;
+        await File.WriteAllBytesAsync(log, bytes, Cancel);
+        var verified = await Workplace.RunAsync("log", "verify", log);
+        Assert.Equal(ExitCode.Finding, verified.Code);
+        Assert.Contains("No update is lost.", verified.Output, StringComparison.Ordinal);
+        Assert.Equal(bytes, await File.ReadAllBytesAsync(log, Cancel));
+
+        await Workplace.RunAsync("log", "recover", log);
+        Assert.Contains("The log is intact.", await Workplace.LinesOfAsync("log", "verify", log));
+    }
+
     private async Task<SharedNotebookStore> CutAsync(bool isEncrypted = false, bool forgets = true)
     {
         var notebook = await OpenAsync(isEncrypted);

@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Sqlite;
@@ -24,11 +26,14 @@ internal sealed partial class NamedLog(string path, string name, string? movedFr
     // The file's epoch when the log got its source.
     private Source _epoch;
 
+    /// <inheritdoc cref="SqliteFeedStorage.Logger"/>
+    public ILogger Logger { get; init; } = NullLogger.Instance;
+
     private SharedFile Shared => _file ?? throw new InvalidOperationException($"The log '{name}' in '{path}' is not open.");
 
     public async ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default)
     {
-        _file = await SharedFile.EnterAsync(path, name, cancellationToken).ConfigureAwait(false);
+        _file = await SharedFile.EnterAsync(path, name, Logger, cancellationToken).ConfigureAwait(false);
         _store = store;
         try
         {
@@ -101,7 +106,14 @@ internal sealed partial class NamedLog(string path, string name, string? movedFr
         UseAsync<ReadOnlyMemory<byte>>(static log => log.Read(LogValues.State), cancellationToken);
 
     public ValueTask WriteStateAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken = default) =>
-        ChangeAsync(log => log.Write(LogValues.State, state), cancellationToken);
+        ChangeAsync(
+            log =>
+            {
+                // It is written to the write-ahead log, and later to the file.
+                FreeSpace.Require(Shared.Storage.File.Path, 2L * state.Length, "The saved state");
+                log.Write(LogValues.State, state);
+            },
+            cancellationToken);
 
     public ValueTask<string?> DetectCopyAsync(CancellationToken cancellationToken = default) =>
         new(_epoch == Shared.Epoch ? null : $"the file '{path}' was copied or recovered");
@@ -141,7 +153,7 @@ internal sealed partial class NamedLog(string path, string name, string? movedFr
     // Many logs may be deleted in a row, so their remains stay until a caller asks, or until the next opening.
     public async ValueTask DeleteAsync(CancellationToken cancellationToken = default)
     {
-        _file = await SharedFile.EnterAsync(path, name, cancellationToken).ConfigureAwait(false);
+        _file = await SharedFile.EnterAsync(path, name, Logger, cancellationToken).ConfigureAwait(false);
         await using var leaving = this.ConfigureAwait(false);
         if (File.Exists(movedFrom)) SqliteFeedStorage.Delete(movedFrom);
         await ChangeAsync(

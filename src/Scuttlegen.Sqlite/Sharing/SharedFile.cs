@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging;
+
 namespace Scuttlegen.Sqlite;
 
 /// <summary>
@@ -26,12 +28,12 @@ internal sealed class SharedFile
 
     /// <summary>Reserves a name in the file, and opens the file if this is the first one.</summary>
     /// <exception cref="FeedStorageException">The name is in use, or the file cannot be opened.</exception>
-    public static async Task<SharedFile> EnterAsync(string path, string name, CancellationToken cancellationToken)
+    public static async Task<SharedFile> EnterAsync(string path, string name, ILogger logger, CancellationToken cancellationToken)
     {
         await OpeningTurn.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            if (!Open.TryGetValue(path, out var file)) file = Open[path] = await OpenAsync(path).ConfigureAwait(false);
+            if (!Open.TryGetValue(path, out var file)) file = Open[path] = await OpenAsync(path, logger).ConfigureAwait(false);
             return file._names.Add(name) ? file : throw new FeedStorageException(
                 FeedStorageError.InUse, path, $"The log '{name}' in '{path}' is open already. Give each store a name of its own.");
         }
@@ -75,9 +77,9 @@ internal sealed class SharedFile
         values.Delete(RemainsKey);
     });
 
-    private static async Task<SharedFile> OpenAsync(string path)
+    private static async Task<SharedFile> OpenAsync(string path, ILogger logger)
     {
-        var storage = new SqliteFeedStorage(path);
+        var storage = new SqliteFeedStorage(path) { Logger = logger };
         var epoch = await storage.OpenAsync(Store).ConfigureAwait(false);
         try
         {

@@ -6,7 +6,8 @@ namespace Scuttlegen.Tool.Logs;
 
 /// <summary>
 /// Checks a log as a store does when it opens it, and also the signatures: the checksum and form of each batch, that each continues the
-/// hash chain of its feed, and that the author has signed the chain. It goes on after a batch that does not continue its feed.
+/// hash chain of its feed, and that the author has signed the chain. It goes on after a batch that does not continue its feed. Then it checks
+/// SQLite's pages and indexes.
 /// </summary>
 internal sealed class LogCheck : IDisposable
 {
@@ -21,6 +22,9 @@ internal sealed class LogCheck : IDisposable
     /// <summary>What is wrong, but not with a single feed.</summary>
     public List<string> Problems { get; } = [];
 
+    /// <summary>What is wrong with an index, if the pages of all tables are intact.</summary>
+    public string? IndexDamage { get; private set; }
+
     /// <summary>The feeds, in the order in which the log met their authors.</summary>
     public IReadOnlyCollection<CheckedFeed> Feeds => _feeds.Values;
 
@@ -31,7 +35,7 @@ internal sealed class LogCheck : IDisposable
     /// <summary>Reads and checks everything.</summary>
     /// <param name="report">Gets the share of batches that were checked.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    /// <returns>Whether nothing is damaged.</returns>
+    /// <returns>Whether nothing is damaged, apart from indexes.</returns>
     public bool Run(Action<double> report, CancellationToken cancellationToken)
     {
         try
@@ -51,7 +55,10 @@ internal sealed class LogCheck : IDisposable
                 if (++read % 1024 == 0) report((double)read / all);
             }
 
+            var structure = _log.FindStructuralDamage();
             _log.CheckValues(cancellationToken);
+            if (structure is { IsOnlyInIndexes: true }) IndexDamage = structure.Description;
+            else if (structure is not null) Problems.Add($"The pages of the file are damaged: {structure.Description}.");
         }
         catch (FeedStorageException damaged) when (damaged.Error == FeedStorageError.Damaged)
         {

@@ -7,6 +7,9 @@ namespace Scuttlegen.Tool.Logs;
 internal sealed class VerifyCommand : ToolCommand<LogSettings>
 {
     private const string Damaged = "The log is damaged. 'scuttlegen log recover' keeps what is intact.";
+    private const string DamagedIndex =
+        "No update is lost. The store rebuilds the index when it notices the damage; 'scuttlegen log recover' does so now.";
+
     private const string Incomplete = "The log is incomplete. Open the store, and connect it to a peer that has the snapshot.";
 
     protected override async Task<int> RunAsync(Terminal terminal, LogSettings settings, CancellationToken cancellationToken)
@@ -19,7 +22,14 @@ internal sealed class VerifyCommand : ToolCommand<LogSettings>
             var isIntact = await terminal.WithProgressAsync("Checking", report => check.Run(report, cancellationToken))
                 .ConfigureAwait(false);
             if (check.LacksCut) check.Problems.Add("The snapshot with which the log began is lost.");
-            var finding = !isIntact ? Damaged : check.LacksCut ? Incomplete : null;
+            if (check.IndexDamage is { } damage) check.Problems.Add($"An index is damaged: {damage}.");
+            var finding = check switch
+            {
+                _ when !isIntact => Damaged,
+                { LacksCut: true } => Incomplete,
+                { IndexDamage: not null } => DamagedIndex,
+                _ => null,
+            };
             return Report(terminal, settings.Json, log.Reader.Store, finding, check.Problems, check.Feeds);
         }
         catch (FeedStorageException damaged) when (damaged.Error == FeedStorageError.Damaged)
