@@ -72,7 +72,7 @@ internal sealed class BatchTable
 
     /// <summary>Whether the write-ahead log is known to belong to the file. Until then, the two must not be written together.</summary>
     /// <exception cref="FeedStorageException">The file is damaged there, or cannot be read.</exception>
-    public bool MayRewrite => !_file.IsDamaged && (!_file.HadLog || _wasRead || _token.ProvesLog());
+    public bool MayRewrite => !_file.IsDamaged && (!_file.HadLog || _wasRead || End == 0 || _token.ProvesLog());
 
     private bool HasIndex => _file.HasInSchema("batch_by_sequence");
 

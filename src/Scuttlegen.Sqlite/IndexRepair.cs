@@ -22,6 +22,7 @@ internal sealed class IndexRepair(LogFile file, ILogger logger)
 
     /// <summary>Rebuilds the indexes if they are damaged, and all tables are intact.</summary>
     /// <returns>Whether it has rebuilt them. Otherwise the log is as it was.</returns>
+    /// <exception cref="FeedStorageException">There is no room for that, or the disk fails.</exception>
     public bool TryRun()
     {
         if (_isHopeless) return false;
@@ -35,11 +36,15 @@ internal sealed class IndexRepair(LogFile file, ILogger logger)
             logger.IndexRebuilt(file.Path, damage.Description);
             return true;
         }
+        catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
+        {
+            // A row is damaged too. Reading it says which.
+            _isHopeless = true;
+            return false;
+        }
         catch (FeedStorageException failure)
         {
-            _isHopeless = failure.Error == FeedStorageError.Damaged;
-            logger.IndexNotRebuilt(file.Path, failure.Message);
-            return false;
+            throw SqliteErrors.IndexNotRebuilt(file.Path, failure);
         }
     }
 }

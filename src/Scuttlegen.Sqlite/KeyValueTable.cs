@@ -73,20 +73,33 @@ internal sealed class KeyValueTable(LogFile file)
         }
     }
 
-    /// <summary>
-    /// Whether the table or its index is damaged. A value may then seem to be missing. A large table is not checked: an opening must not
-    /// take as long as reading all rooms of a shared file, or all attachments.
-    /// </summary>
-    /// <exception cref="FeedStorageException">The table is damaged, or cannot be read.</exception>
+    /// <summary>Whether the table or its index looks damaged. This reads all keys, but not the pages of many large values.</summary>
+    /// <exception cref="FeedStorageException">They cannot be read.</exception>
     public bool LooksDamaged()
     {
-        const int mostRows = 16 * 1024, mostBytes = 16 * 1024 * 1024;
-        if (!Exists) return false;
-        var (rows, bytes) = file.Query(
-            $"SELECT count(*), sum(size) FROM (SELECT length(value) AS size FROM key_value LIMIT {mostRows + 1})",
-            static row => (row.GetInt64(0), row.GetInt64(1)));
-        return rows <= mostRows && bytes <= mostBytes && !LogStructure.IsIntact(file, "key_value");
+        const int mostBytes = 16 * 1024 * 1024;
+        try
+        {
+            if (!Exists) return false;
+            var isSmall = Count("SELECT sum(length(value)) FROM key_value") <= mostBytes;
+            return isSmall ? !LogStructure.IsIntact(file, "key_value") : HidesValues();
+        }
+        catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
+        {
+            return true;
+        }
     }
+
+    /// <summary>Whether a value would seem to be missing, without any error.</summary>
+    /// <exception cref="FeedStorageException">The table or its index is damaged in another way, or cannot be read.</exception>
+    public bool HidesValues()
+    {
+        var found = Count("SELECT count(*) FROM key_value AS v NOT INDEXED WHERE rowid = (SELECT rowid FROM key_value WHERE key = v.key)");
+        var listed = Count("SELECT count(*) FROM key_value WHERE key >= ''");
+        return found != listed || found != Count("SELECT count(*) FROM key_value NOT INDEXED");
+    }
+
+    private long Count(string sql) => file.Query(sql, static row => row.GetInt64(0));
 
     private Statement Prepare(string sql) => new(file.Database, file.Path, sql);
 

@@ -41,7 +41,8 @@ internal sealed class LogRecovery(string path, StoreId store)
             Refuse(old);
             var self = Source.NewIncarnation(old.Peer ?? PeerId.NewRandom());
             Write(old, self, cancellationToken);
-            if (File.Exists(_new + "-wal")) throw new IOException($"What was recovered could not be written to '{_new}'.");
+            if (File.Exists(_new + "-wal"))
+                throw new IOException($"What was recovered could not be written to '{_new}'. That needs twice the log's size free.");
             Refuse(old, foundFeeds: Keeps(old));
             var covered = (_cut?.Covered ?? []).Select(static part => (part.Source, HasUnreadable: false));
             var feeds = old.Sources.Concat(covered).DistinctBy(static found => found.Source).Select(Describe).ToImmutableArray();

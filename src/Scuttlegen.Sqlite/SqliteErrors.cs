@@ -92,6 +92,12 @@ internal static class SqliteErrors
         $"The log '{path}' is damaged: {what}. Recover what is intact with {nameof(SqliteFeedStorage)}.{nameof(SqliteFeedStorage.RecoverAsync)}, which keeps the file as it is beside the new one, or restore a backup; other peers give back what they hold.",
         cause);
 
+    public static FeedStorageException IndexNotRebuilt(string path, FeedStorageException cause) => new(
+        cause.Error,
+        path,
+        $"An index of the log '{path}' is damaged. No update is lost: the store rebuilds the index once this is mended. {cause.Message}",
+        cause);
+
     /// <summary>The log was cut, but could not be written anew without the forgotten updates.</summary>
     public static FeedStorageException NotForgotten(FeedStorageException cause) => new(
         cause.Error,

@@ -43,6 +43,9 @@ public sealed partial class SqliteFeedStorage
     /// <summary>Is told when a damaged index is rebuilt. Set it before the storage is opened.</summary>
     internal ILogger Logger { get; set; } = NullLogger.Instance;
 
+    /// <summary>What the opening found wrong with the local values, and could not mend. The log opens all the same.</summary>
+    internal FeedStorageException? ValueDamage { get; private set; }
+
     /// <summary>The open file, for tests that make its disk small.</summary>
     internal LogFile File => _file ?? throw NotOpen();
 
@@ -56,7 +59,7 @@ public sealed partial class SqliteFeedStorage
     /// its end, and what this peer wrote there may be known to others.</para>
     /// <para>In a log that was cut, it also keeps the intact batches after a gap, even if the cut is damaged
     /// (<see cref="RecoveredFeed.Waiting"/>). It holds these in memory meanwhile.</para>
-    /// <para>Takes memory for some 150 bytes per batch, and on disk as much room as the log. Interrupted or failed, it has changed nothing, or says when the
+    /// <para>Takes memory for some 150 bytes per batch, and on disk twice as much room as the log. Interrupted or failed, it has changed nothing, or says when the
     /// store is opened that it must be called again.</para>
     /// </remarks>
     /// <param name="path">The file, absolute or relative to the current folder.</param>
@@ -352,17 +355,21 @@ public sealed partial class SqliteFeedStorage
 
     private bool TryRepair() => Batches.MayRewrite && _repair!.TryRun();
 
+    /// <summary>A damaged index could hide values without any error, so it is checked before the first one is read.</summary>
     private void RepairIndexOfValues()
     {
+        ValueDamage = null;
         try
         {
-            if (new KeyValueTable(File).LooksDamaged()) TryRepair();
+            if (new KeyValueTable(File).LooksDamaged() && !TryRepair())
+                ValueDamage = SqliteErrors.Damaged(Path, "its local values do not match their index, or cannot be read");
         }
-        catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
+        catch (FeedStorageException failure)
         {
-            // The table itself is damaged. Reading a value reports that, and the store opens all the same.
-            Logger.IndexNotRebuilt(Path, failure.Message);
+            ValueDamage = failure;
         }
+
+        if (ValueDamage is not null) Logger.ValuesDamaged(Path, ValueDamage.Message);
     }
 
     private Source Open(StoreId store)

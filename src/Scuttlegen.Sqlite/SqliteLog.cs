@@ -16,6 +16,6 @@ internal static partial class SqliteLog
         7002, LogLevel.Warning, "An index of the log '{Path}' was damaged ({Damage}), and was rebuilt. Nothing is lost. Check that disk.")]
     public static partial void IndexRebuilt(this ILogger logger, string path, string damage);
 
-    [LoggerMessage(7003, LogLevel.Warning, "The indexes of the log '{Path}' could not be rebuilt. {Reason}")]
-    public static partial void IndexNotRebuilt(this ILogger logger, string path, string reason);
+    [LoggerMessage(7003, LogLevel.Warning, "The local values of the log '{Path}' are damaged, so some may be missing. {Reason}")]
+    public static partial void ValuesDamaged(this ILogger logger, string path, string reason);
 }

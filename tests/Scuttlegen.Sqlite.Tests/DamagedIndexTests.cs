@@ -88,6 +88,42 @@ public sealed class DamagedIndexTests : IAsyncLifetime
         Assert.InRange(refused, Flips / 2, Flips);
     }
 
+    /// <summary>Many large values take the quicker check. After a kill, nothing proves the write-ahead log of a shared file.</summary>
+    [Theory, AllCases]
+    [InlineData(0, false)]
+    [InlineData(0, true)]
+    [InlineData(17, false)]
+    public async Task No_flipped_bit_in_the_index_of_a_shared_file_hides_an_update(int mebibytes, bool isKilled)
+    {
+        const int appends = 230;
+        var (path, source) = (_folder.Path("shared.db"), Batches.NewSource());
+        await using (var log = new NamedLog(path, "name", movedFrom: null))
+        {
+            await log.OpenAsync(Batches.Store, Cancel);
+
+            // A header is an array that begins with the first sequence and the number of updates.
+            for (ushort i = 1; i <= appends; i++)
+                await log.AppendAsync([Batches.Make(source, i) with { Header = (byte[])[0x82, 0x18, (byte)(i + 23), 1] }], Cancel);
+            for (var i = 0; i < mebibytes; i++) await log.WriteValueAsync($"file/{i}", new byte[1 << 20], Cancel);
+        }
+
+        _files.Clear();
+        _files[Log] = await File.ReadAllBytesAsync(path, Cancel);
+        await using (var log = new NamedLog(path, "name", movedFrom: null))
+        {
+            await log.OpenAsync(Batches.Store, Cancel);
+            await log.WriteValueAsync("last", new byte[1], Cancel);
+            if (isKilled) _files[Log + "-wal"] = await File.ReadAllBytesAsync(path + "-wal", Cancel);
+        }
+
+        foreach (var flip in FlipBits(IndexPages, seed: mebibytes).Take(mebibytes == 0 ? Flips : Flips / 4))
+        {
+            await using var log = new NamedLog(Log, "name", movedFrom: null);
+            await log.OpenAsync(Batches.Store, Cancel);
+            Assert.True((await Batches.ReadAllAsync(log)).Count == appends, flip);
+        }
+    }
+
     /// <summary>Each step leaves the log with one other bit flipped: in a page's header, in its list of cells, or in a cell.</summary>
     private IEnumerable<string> FlipBits(byte[] kinds, int seed)
     {

@@ -90,6 +90,26 @@ public sealed class DiskSpaceTests : IDisposable
     }
 
     [Fact]
+    public async Task A_shared_file_whose_index_hides_a_value_opens_only_once_there_is_room_to_rebuild_it()
+    {
+        await using var disk = await MountAsync();
+        var path = disk.Path("log.db");
+        await using (var store = await OpenAsync(o => o.UseSqlite(path, "name"))) await store.DispatchAsync(new Added(1), Cancel);
+
+        // The table of values comes first in the file, and then its index.
+        var bytes = await File.ReadAllBytesAsync(path, Cancel);
+        bytes[bytes.AsSpan().LastIndexOf("name/tail/"u8) + 5] ^= 1;
+        await File.WriteAllBytesAsync(path, bytes, Cancel);
+        disk.LeaveFree(10 * PageSize);
+        var refusal = await Assert.ThrowsAsync<FeedStorageException>(async () => await OpenAsync(o => o.UseSqlite(path, "name")));
+        Assert.Equal(FeedStorageError.Full, refusal.Error);
+
+        disk.Release();
+        await using var again = await OpenAsync(o => o.UseSqlite(path, "name"));
+        Assert.Equal(2, again.State.Value);
+    }
+
+    [Fact]
     public async Task A_save_that_fails_at_its_end_leaves_no_file()
     {
         var path = _folder.Path("log.db");

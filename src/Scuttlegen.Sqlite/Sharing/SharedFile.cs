@@ -77,12 +77,28 @@ internal sealed class SharedFile
         values.Delete(RemainsKey);
     });
 
+    private static bool MayHideUpdates(LogFile file)
+    {
+        try
+        {
+            return new KeyValueTable(file).HidesValues();
+        }
+        catch (FeedStorageException failure) when (failure.Error == FeedStorageError.Damaged)
+        {
+            // Such damage is not silent: the log that needs these pages reports it, and the other logs still open.
+            return false;
+        }
+    }
+
     private static async Task<SharedFile> OpenAsync(string path, ILogger logger)
     {
         var storage = new SqliteFeedStorage(path) { Logger = logger };
         var epoch = await storage.OpenAsync(Store).ConfigureAwait(false);
         try
         {
+            // Here, a value that seems to be missing may hold updates. The next ones would then take its key.
+            if (storage.ValueDamage is { } damage && storage.Use(_ => MayHideUpdates(storage.File))) throw damage;
+
             // Recording another source also notes in which file the log is.
             var isNew = !storage.Use(_ => new KeyValueTable(storage.File).Exists);
             if (isNew || await storage.DetectCopyAsync().ConfigureAwait(false) is not null)
