@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Scuttlegen.Hosting;
+using Scuttlegen.Sync;
 
 namespace Scuttlegen.Rooms;
 
@@ -129,9 +130,12 @@ internal sealed class MissedDecisions<TState>(
 
         var earliest = newKinds.Values.DefaultIfEmpty(long.MaxValue).Min();
         var updates = new List<PlacedUpdate>();
+        var logged = new Dictionary<long, DecidedUpdate>();
         await _log.WhenShownAsync(cancellationToken).ConfigureAwait(false);
         await foreach (var update in _log.History.ReadBackAsync(cancellationToken).ConfigureAwait(false))
         {
+            // This includes the update before the compared ones, because the oldest of those may be its answer.
+            logged[update.Position] = update.Decided;
             if (update.Position < from && TimeOf(update) <= earliest) break;
             if (update.Position < End) updates.Add(update);
         }
@@ -141,7 +145,7 @@ internal sealed class MissedDecisions<TState>(
         var agreed = reached > from ? await Agreed.FindEndAsync(cancellationToken).ConfigureAwait(false) : 0;
         if (reached > Math.Max(from, agreed)) Interlocked.Increment(ref _newDoubts);
         var decided = from < End || suspects is not []
-            ? await MatchAsync(updates, Math.Min(from, reached), agreed, cancellationToken).ConfigureAwait(false)
+            ? await MatchAsync(logged, Math.Min(from, reached), agreed, cancellationToken).ConfigureAwait(false)
             : [];
         var missed = suspects.FindAll(update => !decided.Contains(update.Position));
         if (missed is not [])
@@ -166,10 +170,10 @@ internal sealed class MissedDecisions<TState>(
     /// cannot be read keeps its position only before the agreed end. It is reported only if the log surely lacks that update.
     /// </summary>
     /// <returns>The positions of the decided updates and of their answers.</returns>
-    private async Task<HashSet<long>> MatchAsync(List<PlacedUpdate> updates, long from, long agreed, CancellationToken cancellationToken)
+    private async Task<HashSet<long>> MatchAsync(
+        Dictionary<long, DecidedUpdate> logged, long from, long agreed, CancellationToken cancellationToken)
     {
         var tables = room.Shared.Tables;
-        var logged = updates.ToDictionary(static update => update.Position, static update => update.Decided);
         var codec = new VerdictCodec<TState>(_log);
         var decided = new HashSet<long>();
 
@@ -190,9 +194,13 @@ internal sealed class MissedDecisions<TState>(
             }
 
             decided.Add(position);
-            if (verdict is not { Length: 1 }) decided.Add(position + 1);
+            var hasAnswer = verdict is null ? MayBeAnswer(logged.GetValueOrDefault(position + 1), update) : verdict.Length > 1;
+            if (hasAnswer) decided.Add(position + 1);
         }
 
         return decided;
     }
+
+    /// <summary>An erased row does not say whether its update had an answer. But both were confirmed at the same time.</summary>
+    private static bool MayBeAnswer(DecidedUpdate? next, DecidedUpdate? update) => update is null || next?.DecidedAt == update.DecidedAt;
 }

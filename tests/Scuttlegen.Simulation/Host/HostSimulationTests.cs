@@ -79,6 +79,7 @@ public sealed class HostSimulationTests
             1450100266, // A snapshot covers a rejected update that is in no feed.
             1760100679, // A room with an open report is deleted and restored.
             1760100983,
+            398311137, // A build without handlers accepts an order directly after a decision whose content is erased.
             120, // A build without handlers takes the position of an unlogged decision.
             142, // A lost cut returns, and replaces the chain with a scheduled decision.
         ]);
