@@ -206,7 +206,7 @@ internal sealed partial class Replica<TState>
 
         // A peer may close as soon as it has these updates. It serves this one only if it has heard of it by then.
         if (ReachesEveryPeer) _gossip.SendHeartbeatNow();
-        _gossip.BroadcastBatches(_own.Feed, firstToSend);
+        _gossip.BroadcastUnsent(_own.Feed, firstToSend);
     }
 
     public void Disconnected()

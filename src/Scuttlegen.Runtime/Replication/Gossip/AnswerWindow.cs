@@ -6,7 +6,10 @@ namespace Scuttlegen.Gossip;
 /// </summary>
 internal sealed class AnswerWindow(ModuleContext context)
 {
-    private const int FewestBytes = 64 * 1024, MostGrowth = 8;
+    /// <summary>The size of the first answer. It fits a connection that carries 128 KiB.</summary>
+    public const int FewestBytes = 64 * 1024;
+
+    private const int MostGrowth = 8;
 
     // A link may become this many times slower before an answer is late.
     private const int Margin = 3;

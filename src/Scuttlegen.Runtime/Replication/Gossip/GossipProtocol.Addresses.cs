@@ -33,6 +33,7 @@ internal sealed partial class GossipProtocol
         // unless an earlier greeting has caused it to be sent (IsRestarted).
         if (isProven && _pull is { } pull && pull.From == from && (pull.WaitsForToken || (isNewToken && !pull.IsRestarted)))
         {
+            _overdue = null;
             if (pull.FirstComparedGroup is { } firstGroup) StartComparison(from, firstGroup, now, isRestarted: true);
             else StartPull(from, pull.Scope, now, isRestarted: true);
         }

@@ -50,6 +50,7 @@ internal sealed partial class GossipProtocol
     private void ReceiveDifferences(DifferencesMessage answer, Arrival arrival)
     {
         var (from, now) = arrival;
+        TryResume(from, answer.Request, now);
         if (_pull is not { FirstComparedGroup: { } firstGroup } pull || pull.Request != answer.Request || pull.From != from) return;
         _planner.NoteRoundTrip(pull, now);
 

@@ -148,7 +148,8 @@ internal sealed partial class GossipProtocol
         // the digest has changed, and they pull the batches that they lack.
         if (!ReachesEveryPeer && _feeds.DigestHash != before) SendHeartbeatSoon(now);
 
-        if (reply.More) _window.NoteLate(reply.Request, now);
+        var isResumed = TryResume(from, reply.Request, now);
+        if (reply.More && !isResumed) _window.NoteLate(reply.Request, now);
 
         // Any peer may send a reply. Only the awaited one ends the pull.
         if (_pull is not { WaitsForToken: false, FirstComparedGroup: null } pull) yield break;
@@ -246,13 +247,15 @@ internal sealed partial class GossipProtocol
     {
         // If the other peer has not shown this peer's token yet, greet it, and let the pull wait. A digest may be long, so otherwise
         // somebody could use forged frames to direct long digests at another peer.
-        if (!_addresses.IsProven(from))
+        // Also greet first while an answer is overdue. The peer's greeting follows that answer, so a slow link does not carry it twice.
+        var isProven = _addresses.IsProven(from);
+        if (!isProven || _overdue is not null)
         {
             _pull = new PullUnderWay(from, Request: 0, scope, End: null, Evidence: default, now)
             {
                 WaitsForToken = true,
             };
-            _requests.Greet(from, shown: null, asks: true);
+            _requests.Greet(from, shown: isProven ? _addresses.TokenFrom(from) : null, asks: true);
             return;
         }
 

@@ -97,7 +97,7 @@ internal sealed partial class GossipProtocol : Module
 
         // Ask that neighbour again, because it may be the only one with the missing updates.
         if (!ReachesEveryPeer && _pull is { } abandoned) PlanPull(abandoned.From, now);
-        (_pull, Missing) = (null, 0);
+        (_pull, _overdue, Missing) = (null, null, 0);
         _window.NoteLost();
         _planner.Connected();
     }
@@ -116,8 +116,7 @@ internal sealed partial class GossipProtocol : Module
         {
             _window.NoteMissed(pull.Request, pull.SentAt);
             if (Members.TryGet(pull.From, out var asked)) asked!.HasNotAnswered = asked.OwesAnswer = true;
-            (_pull, Missing) = (null, 0);
-            PlanPull(null, now);
+            StopWaiting(pull, now);
         }
 
         if (now >= _reconcileDue)
@@ -146,15 +145,21 @@ internal sealed partial class GossipProtocol : Module
     }
 
     /// <summary>Broadcasts a feed's batches from the index <paramref name="firstBatch"/> on, once the turn is stored.</summary>
-    public void BroadcastBatches(Feed feed, int firstBatch)
+    public void BroadcastBatches(Feed feed, int firstBatch, int mostFrameBytes = int.MaxValue)
     {
         if (Filter?.IsPrivate(feed.Source) == true) return;
-        foreach (var frame in ToLiveFrames(feed, firstBatch)) Send(null, frame);
+        foreach (var frame in ToLiveFrames(feed, firstBatch, mostFrameBytes)) Send(null, frame);
     }
 
-    private IEnumerable<byte[]> ToLiveFrames(Feed feed, int firstBatch)
+    /// <summary>
+    /// Broadcasts the batches that were written without a connection. The new one may end soon, and an unfinished frame is lost whole. So
+    /// the frames are as small as the first answer to a pull.
+    /// </summary>
+    public void BroadcastUnsent(Feed feed, int firstBatch) => BroadcastBatches(feed, firstBatch, AnswerWindow.FewestBytes);
+
+    private IEnumerable<byte[]> ToLiveFrames(Feed feed, int firstBatch, int mostFrameBytes = int.MaxValue)
     {
-        var room = MaxFrameBytes - FrameOverhead;
+        var room = Math.Min(MaxFrameBytes, mostFrameBytes) - FrameOverhead;
         for (var batch = firstBatch; batch < feed.BatchCount;)
         {
             var (section, size) = (new FeedSection(feed, batch, 0), BatchSection.MaxHeadBytes);
@@ -194,6 +199,9 @@ internal sealed partial class GossipProtocol : Module
     {
         var (from, now) = arrival;
         if (Members.Remove(from) is { } left) HandleLeft(left, now);
+
+        // A peer sends its answers before its leave message, so none is on its way.
+        if (_overdue?.From == from) _overdue = null;
     }
 
     private void ReceiveHeartbeat(HeartbeatMessage heartbeat, Arrival arrival)
@@ -246,9 +254,7 @@ internal sealed partial class GossipProtocol : Module
     {
         // The member will not answer, so ask another peer.
         _planner.PeerLeft(member.Source);
-        if (_pull is not { } pull || pull.From != member.Source) return;
-        (_pull, Missing) = (null, 0);
-        PlanPull(null, now);
+        if (_pull is { } pull && pull.From == member.Source) StopWaiting(pull, now);
     }
 
     /// <summary>Sends the next heartbeat early, after a short random delay.</summary>

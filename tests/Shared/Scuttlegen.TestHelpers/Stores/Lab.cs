@@ -10,6 +10,10 @@ internal sealed class Lab(int seed, bool isSigned = false)
     private readonly List<Peer> _peers = [];
     private readonly HashSet<(Peer, Peer)> _cut = [];
 
+    // What each peer has sent over the present connection, and when that connection ends.
+    private readonly Dictionary<Peer, int> _connectionBytes = [];
+    private TimeSpan _dropsAt = TimeSpan.MaxValue;
+
     public static StoreId Store { get; } = StoreId.Create("Ledger", "");
 
     public TimeSpan Now { get; private set; }
@@ -22,6 +26,12 @@ internal sealed class Lab(int seed, bool isSigned = false)
 
     /// <summary>If set, the frames of each peer travel one after the other, at this speed.</summary>
     public int? BytesPerSecond { get; init; }
+
+    /// <summary>If set with <see cref="BytesPerSecond"/>, the connection ends once it has carried so many bytes of one peer.</summary>
+    public int? ConnectionBytes { get; init; }
+
+    /// <summary>Whether all frames are lost until <see cref="Reconnect"/>.</summary>
+    public bool HasDropped => Now - TimeSpan.FromMilliseconds(5) >= _dropsAt;
 
     /// <summary>
     /// The secret with which all peers make and check tokens, so that each accepts the tokens of all others. If it is
@@ -62,6 +72,18 @@ internal sealed class Lab(int seed, bool isSigned = false)
 
     public void Heal() => _cut.Clear();
 
+    /// <summary>Runs the peers without a connection for some seconds, and then gives them a new one.</summary>
+    public void Reconnect(double afterSeconds)
+    {
+        _dropsAt = TimeSpan.MinValue;
+        _peers.ForEach(static peer => peer.Replica.Disconnected());
+        Run(afterSeconds);
+        _underWay.Clear();
+        _connectionBytes.Clear();
+        _dropsAt = TimeSpan.MaxValue;
+        _peers.ForEach(peer => peer.Replica.Connected(Now));
+    }
+
     /// <summary>Lets time pass in which no peer takes a turn.</summary>
     public void Skip(TimeSpan time) => Now += time;
 
@@ -94,9 +116,13 @@ internal sealed class Lab(int seed, bool isSigned = false)
         {
             var free = _underWay.Where(other => other.Item.From == item.From).Select(static other => other.ArrivesAt).Append(Now).Max();
             _underWay.Add((free + TimeSpan.FromSeconds(item.Frame.Length / speed), item));
+            var left = ConnectionBytes - _connectionBytes.GetValueOrDefault(item.From);
+            _connectionBytes[item.From] = _connectionBytes.GetValueOrDefault(item.From) + item.Frame.Length;
+            if (left < item.Frame.Length && _dropsAt == TimeSpan.MaxValue) _dropsAt = free + TimeSpan.FromSeconds(left.Value / speed);
         }
 
-        var arrived = _underWay.FindAll(frame => frame.ArrivesAt <= Now).ConvertAll(static frame => frame.Item);
+        var arrived = _underWay.FindAll(frame => frame.ArrivesAt <= Now && frame.ArrivesAt <= _dropsAt)
+            .ConvertAll(static frame => frame.Item);
         _underWay.RemoveAll(frame => frame.ArrivesAt <= Now);
         return arrived;
     }
