@@ -13,6 +13,9 @@ internal sealed class Scenario : IScenario
     private static readonly TimeSpan Peace = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(10);
 
+    // How often a peer with admissions may replay after the last fault. Most need fewer than 30 replays; seed 632328051 needs about 65.
+    private const int MostReplays = 100;
+
     // Six peers in a line, with one heartbeat per second each, need some six seconds to agree. The rest is for slow peers: they send and
     // ask for as little as 1 kB at a time. With admissions, each reply also waits until the one before it has been admitted and replayed.
     private static readonly TimeSpan LongestToAgree = TimeSpan.FromSeconds(10);
@@ -130,6 +133,7 @@ internal sealed class Scenario : IScenario
         _world.RunUntil(Work + throttled + (_withCopies ? 2 * Peace : Peace));
         var replaying = TimeThatAdmissionsWaited();
         if (!HaveEqualCounts()) _world.RunUntil(_world.Now + replaying);
+        CheckReplays();
         _invariants.CheckAll(_faults.HasForged);
         var longest = LongestToAgree + throttled + replaying;
         if (_hasAdmissions || _hasQuotas) longest += LongestLeftAlone;
@@ -298,6 +302,7 @@ internal sealed class Scenario : IScenario
             peer.MaxResultMilliseconds = 50;
             peer.MaxStepMilliseconds = 5;
             peer.ReplayTime = TimeSpan.Zero;
+            peer.Replays = 0;
             if (peer.Pause > TimeSpan.FromMilliseconds(50)) peer.Pause = TimeSpan.FromMilliseconds(50);
             peer.Plug();
 
@@ -334,6 +339,14 @@ internal sealed class Scenario : IScenario
     /// costs it a replay. A simulated replay takes about 80 µs for each update.
     /// </summary>
     private TimeSpan TimeThatAdmissionsWaited() => _hasAdmissions ? _peers.Max(static peer => peer.ReplayTime) : TimeSpan.Zero;
+
+    /// <summary>The time of replays extends the deadline, so needless replays would hide themselves without this check.</summary>
+    private void CheckReplays()
+    {
+        var (replays, most) = (_peers.Max(static peer => peer.Replays), _withCopies ? 2 * MostReplays : MostReplays);
+        if (_hasAdmissions && replays > most)
+            throw new InvalidOperationException($"A peer has replayed {replays} times after the last fault, but {most} should be enough.");
+    }
 
     private bool HaveEqualCounts()
     {

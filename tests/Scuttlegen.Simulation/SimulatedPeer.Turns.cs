@@ -77,6 +77,7 @@ internal sealed partial class SimulatedPeer
     {
         if (_isReplaying || replica.Rewriting is not { } rewrite) return;
         _isReplaying = true;
+        Replays++;
         _world.See("replays beside the history");
         Advance(replica, rewrite);
     }

@@ -108,6 +108,9 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     /// <summary>The sum of the times of these steps.</summary>
     public TimeSpan ReplayTime { get; set; }
 
+    /// <summary>How many replays have taken such steps.</summary>
+    public int Replays { get; set; }
+
     /// <summary>Whether frames that it sends to all peers reach all of them.</summary>
     public bool ReachesEveryPeer { get; init; } = true;
 
