@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 
 namespace Scuttlegen.Nats.Tests;
@@ -153,10 +152,9 @@ public sealed class ConnectionTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => sending[^1]);
 
         var unfinished = a.BroadcastAsync("waits for room").AsTask();
-        var time = Stopwatch.StartNew();
-        await transport.DisposeAsync();
-        Assert.InRange(time.Elapsed, TimeSpan.Zero, TimeSpan.FromSeconds(12));
-        await unfinished.WaitAsync(TimeSpan.FromSeconds(10), Stop);
+        var ending = Task.WhenAll(transport.DisposeAsync().AsTask(), unfinished);
+        await NatsServer.UntilAsync(() => Task.FromResult(ending.IsCompleted));
+        await ending;
     }
 
     /// <summary>So whoever closes one store after another waits for such a server once, not each time.</summary>
@@ -190,15 +188,28 @@ public sealed class ConnectionTests
         var stores = new List<LedgerStore>();
         for (var i = 0; i < 6; i++)
         {
-            var store = await LedgerStore.OpenAsync(o => (o with { Room = $"{i}" }).AllowUnsigned().UseNats(server.Url));
+            var timeout = i == 0 ? new StoreOptions().CloseTimeout : TimeSpan.FromHours(1);
+            var store = await LedgerStore.OpenAsync(o =>
+                (o with { Room = $"{i}", CloseTimeout = timeout }).AllowUnsigned().UseNats(server.Url));
             stores.Add(store);
             await NatsServer.UntilAsync(async () => await Record.ExceptionAsync(async () => await store.FlushAsync(Stop)) is null);
         }
 
         await server.FreezeAsync();
-        var (time, timeout) = (Stopwatch.StartNew(), new StoreOptions().CloseTimeout);
-        foreach (var store in stores) await store.DisposeAsync();
-        Assert.InRange(time.Elapsed, timeout / 2, 2.5 * timeout);
+        await stores[0].DisposeAsync();
+
+        // The close may end a moment before the server counts as silent. The stores after the second have never waited for it themselves.
+        await NatsServer.UntilAsync(async () =>
+        {
+            using var atOnce = new CancellationTokenSource(TimeSpan.FromMilliseconds(100));
+            return await Record.ExceptionAsync(async () => await stores[1].FlushAsync(atOnce.Token)) is TransportUnavailableException;
+        });
+        foreach (var store in stores[1..])
+        {
+            var silence = await Assert.ThrowsAsync<TransportUnavailableException>(async () => await store.FlushAsync(Stop));
+            Assert.Contains("has answered nothing", silence.Message, StringComparison.Ordinal);
+            await store.DisposeAsync();
+        }
     }
 
     [Fact]
