@@ -174,7 +174,8 @@ public sealed record PeerBlocked(PeerId Author, string Reason, int UpdatesRemove
 {
     /// <inheritdoc/>
     public override string Message =>
-        $"The author {Author} is blocked: {Reason}. {UpdatesRemoved} updates of this author were removed here.";
+        $"The author {Author} is blocked: {Reason}."
+        + (UpdatesRemoved == 0 ? "" : $" {UpdatesRemoved} updates of this author were removed here.");
 }
 
 /// <summary>
@@ -193,7 +194,8 @@ public sealed record ForkDetected(Source Source, Source Peer, string Detail) : S
 /// <summary>
 /// A feed was frozen: it ends for good at <paramref name="Sequence"/>, because two of its batches prove that it forked. The later updates
 /// were removed from the history, and have no effect on any peer. Their author writes them again under a new source
-/// (<see cref="UpdatesReissued"/>). Raised again if an earlier fork of the feed comes to light.
+/// (<see cref="UpdatesReissued"/>). Raised again if an earlier fork of the feed comes to light. Logged as information if no update was
+/// removed.
 /// </summary>
 /// <param name="Source">The feed's source.</param>
 /// <param name="Sequence">The sequence of the last update that still has an effect; 0 if there is none.</param>
@@ -202,8 +204,8 @@ public sealed record FeedFrozen(Source Source, ulong Sequence, int UpdatesRemove
 {
     /// <inheritdoc/>
     public override string Message =>
-        $"The feed of source {Source:S} forked and ends at sequence {Sequence}; "
-        + $"{UpdatesRemoved} later updates were removed here, until their author writes them again.";
+        $"The feed of source {Source:S} forked and ends at sequence {Sequence}"
+        + (UpdatesRemoved == 0 ? "." : $"; {UpdatesRemoved} later updates were removed here, until their author writes them again.");
 }
 
 /// <summary>

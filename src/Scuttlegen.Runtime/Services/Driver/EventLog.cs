@@ -50,7 +50,7 @@ internal static class EventLog
 
         // Copied and restored storages.
         [typeof(IncarnationChanged)] = (1051, LogLevel.Warning),
-        [typeof(ForkDetected)] = (1052, LogLevel.Error),
+        [typeof(ForkDetected)] = (1052, LogLevel.Warning),
         [typeof(FeedFrozen)] = (1053, LogLevel.Warning),
         [typeof(UpdatesReissued)] = (1054, LogLevel.Warning),
         [typeof(UpdatesWithdrawn)] = (1055, LogLevel.Warning),
@@ -87,8 +87,12 @@ internal static class EventLog
     public static void Write(ILogger logger, StoreEvent happened, Exception? exception = null)
     {
         var (id, level) = Entries[happened.GetType()];
-        if (happened is TransportDisconnected { IsFailure: false } or DirectFramesRefused { HasEnded: true }) level = LogLevel.Information;
+        if (IsHarmless(happened)) level = LogLevel.Information;
         exception ??= (happened as ReducerThrew)?.Exception;
         logger.Log(level, new EventId(id, happened.GetType().Name), exception, "{Event}", happened.Message);
     }
+
+    private static bool IsHarmless(StoreEvent happened) =>
+        happened is TransportDisconnected { IsFailure: false } or DirectFramesRefused { HasEnded: true }
+            or FeedFrozen { UpdatesRemoved: 0 };
 }
