@@ -66,6 +66,13 @@ public sealed class HostSimulationTests
         ]);
 
     [Fact, Slow]
+    public Task The_seeds_of_an_archive_that_have_failed_pass() => AssertPassAsync(
+        "--archive",
+        [
+            398311103, // Two silent strangers occupy the pulls while a third one announces updates.
+        ]);
+
+    [Fact, Slow]
     public Task The_seeds_of_decisions_that_have_failed_pass() => AssertPassAsync(
         "--decisions",
         [

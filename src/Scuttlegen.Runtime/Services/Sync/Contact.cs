@@ -165,11 +165,21 @@ internal sealed class Contact<TState> : Module
         if (isFetching) _hasCompared = false;
         var hasAll = (_hasCompared && !NeedsAnswer && !RequiresArchive) || _isArchiveRead;
         var hasCaughtUp = !isFetching && hasAll && _news is null && IsApplied;
-        var isLate = now - _news?.Since > _context.Options.Gossip.PeerTimeout || now - _replay?.Since > LongReplay;
+        var isLate = IsNewsLate(now) || now - _replay?.Since > LongReplay;
         IsCatchingUp = !IsReached || isFetching || isLate || (IsCatchingUp && !hasCaughtUp);
         if (!IsReached && IsApplied) _hasCompared = false;
         HasCaughtUpOnce = IsReached && (HasCaughtUpOnce || !IsCatchingUp);
         return hasCaughtUp;
+    }
+
+    /// <summary>
+    /// Whether announced updates have not come in time. Beside an archive that is read, only the announcements of writers count. Several
+    /// silent strangers can occupy the pulls for so long that the news of one of them does not expire in time.
+    /// </summary>
+    private bool IsNewsLate(TimeSpan now)
+    {
+        if (_news is not { } news || now - news.Since <= _context.Options.Gossip.PeerTimeout) return false;
+        return !IsArchiveRead || _replica.NeedsUpdatesOf(news.From);
     }
 
     /// <summary>Stops waiting for a peer that announces updates and does not answer. No other peer may be there to end the wait.</summary>
