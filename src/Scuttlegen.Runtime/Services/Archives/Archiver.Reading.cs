@@ -13,6 +13,9 @@ internal sealed partial class Archiver
     // Up to this position in the archive, the store has taken all entries, except those of the Backlog and of the sources in _skipped.
     private ulong _readUpTo;
 
+    // Whether the last pass over the archive has failed after _readUpTo. The next one continues there: a search costs whole entries.
+    private bool _isInterrupted;
+
     // The sources that the application had shut out when FindLacking last asked. They never count as lacking.
     private HashSet<Source> _skipped = [];
 
@@ -49,6 +52,8 @@ internal sealed partial class Archiver
         if (unread.Count > 0) await ReadTogetherAsync(unread, cancellationToken).ConfigureAwait(false);
         foreach (var feed in FindLacking()) await ReadFeedAsync(feed, cancellationToken).ConfigureAwait(false);
         _readUpTo = _content.Position;
+        _isInterrupted = false;
+        _interruptedFeed = null;
     }
 
     /// <summary>Reads feeds in one pass over the archive.</summary>
@@ -65,16 +70,39 @@ internal sealed partial class Archiver
         if (await FindFirstAsync(feeds, cancellationToken).ConfigureAwait(false) is not { } first) return;
         var wanted = feeds.Select(static feed => feed.Source).ToHashSet();
         var offer = EntryOffer.Begin(_store, feeds, cancellationToken);
-        await foreach (var entry in _archive.ReadAsync(first, cancellationToken).ConfigureAwait(false))
+        var reached = first - 1;
+        try
         {
-            // Skip an entry of a feed that is not wanted, but only if the entry existed at the last look. The wanted feeds were chosen from
-            // that look, so the store may lack a newer entry of any feed.
-            if (entry.Info.Position <= _content.Position && !wanted.Contains(entry.Info.Source)) continue;
-            await offer.TryAddAsync(entry).ConfigureAwait(false);
+            await foreach (var entry in _archive.ReadAsync(first, cancellationToken).ConfigureAwait(false))
+            {
+                // Skip an entry of a feed that is not wanted, but only if the entry existed at the last look. The wanted feeds were chosen
+                // from that look, so the store may lack a newer entry of any feed.
+                var isWanted = entry.Info.Position > _content.Position || wanted.Contains(entry.Info.Source);
+                if (isWanted) await offer.TryAddAsync(entry).ConfigureAwait(false);
+                reached = entry.Info.Position;
+            }
+        }
+        catch (ArchiveException)
+        {
+            await KeepArrivedAsync(offer, feeds, reached).ConfigureAwait(false);
+            throw;
         }
 
         await offer.FlushAsync().ConfigureAwait(false);
         foreach (var feed in feeds) NoteIfUntaken(feed, offer, FeedReading.Lacking);
+    }
+
+    /// <summary>Gives the store the entries that have arrived before a failure, and notes where to continue.</summary>
+    private async ValueTask KeepArrivedAsync(EntryOffer offer, List<ArchiveEntryInfo> feeds, ulong reached)
+    {
+        await offer.FlushAsync().ConfigureAwait(false);
+        foreach (var feed in feeds)
+        {
+            if (offer.FindUntaken(feed.Source) is not null) NoteIfUntaken(feed, offer, FeedReading.Lacking);
+        }
+
+        _readUpTo = Math.Min(reached, _content.Position);
+        _isInterrupted = true;
     }
 
     /// <summary>Reads the fork proofs that re-issues need. A proof is its feed's last entry, and may look like a held batch.</summary>
@@ -112,7 +140,8 @@ internal sealed partial class Archiver
     /// </summary>
     private async ValueTask<ulong?> FindFirstAsync(List<ArchiveEntryInfo> feeds, CancellationToken cancellationToken)
     {
-        if ((feeds.Count > MaxSearches && _readUpTo > 0) || _store.Read(static peer => peer.IsEmpty)) return _readUpTo + 1;
+        var skipsSearch = _readUpTo > 0 && (_isInterrupted || feeds.Count > MaxSearches);
+        if (skipsSearch || _store.Read(static peer => peer.IsEmpty)) return _readUpTo + 1;
         var starts = await _search.FindStartsAsync(feeds, cancellationToken).ConfigureAwait(false);
         foreach (var (feed, position) in starts.OrderBy(static start => start.Position))
         {

@@ -3,23 +3,38 @@ namespace Scuttlegen;
 /// <content>Reads single feeds that the store has not taken. The <see cref="ArchiveBacklog"/> decides when.</content>
 internal sealed partial class Archiver
 {
+    // The reading of a feed that has failed, and the position at which it continues.
+    private InterruptedFeed? _interruptedFeed;
+
     private async ValueTask ReadFeedAsync(ArchiveEntryInfo end, CancellationToken cancellationToken)
     {
         var reading = _store.Read(_ => Backlog.Plan(end, Now));
         if (reading == FeedReading.None) return;
-        var first = await FindStartAsync(end, reading, cancellationToken).ConfigureAwait(false);
-        var offer = EntryOffer.Begin(_store, [end], cancellationToken);
-        await foreach (var entry in _search.ReadFeedAsync(end.Source, first, cancellationToken).ConfigureAwait(false))
+        var earlier = _interruptedFeed?.Source == end.Source && _interruptedFeed.Reading == reading ? _interruptedFeed : null;
+        var next = earlier?.Next ?? await FindStartAsync(end, reading, cancellationToken).ConfigureAwait(false);
+        var offer = EntryOffer.Begin(_store, [end], cancellationToken, earlier?.Offer);
+        try
         {
-            if (!await offer.TryAddAsync(entry).ConfigureAwait(false)) continue;
+            await foreach (var entry in _search.ReadFeedAsync(end.Source, next, cancellationToken).ConfigureAwait(false))
+            {
+                next = entry.Info.Position + 1;
+                if (!await offer.TryAddAsync(entry).ConfigureAwait(false)) continue;
 
-            // Ask for the verdicts after 1, 2, 4 … entries. So at most half of the entries are read in vain.
-            if (!int.IsPow2(offer.Count)) continue;
+                // Ask for the verdicts after 1, 2, 4 … entries. So at most half of the entries are read in vain.
+                if (!int.IsPow2(offer.Count)) continue;
+                await offer.FlushAsync().ConfigureAwait(false);
+                if (_store.Read(_ => Backlog.Verdicts.HasDropped(end.Source))) break;
+                if (reading == FeedReading.Retry && offer.FindUntaken(end.Source) is not null) break;
+            }
+        }
+        catch (ArchiveException)
+        {
             await offer.FlushAsync().ConfigureAwait(false);
-            if (_store.Read(_ => Backlog.Verdicts.HasDropped(end.Source))) break;
-            if (reading == FeedReading.Retry && offer.FindUntaken(end.Source) is not null) break;
+            _interruptedFeed = new InterruptedFeed(end.Source, reading, offer, next);
+            throw;
         }
 
+        if (earlier is not null) _interruptedFeed = null;
         await offer.FlushAsync().ConfigureAwait(false);
         NoteIfUntaken(end, offer, reading);
     }
@@ -57,5 +72,16 @@ internal sealed partial class Archiver
         var untaken = Backlog.Note(end, entry, reading, CoveredInArchive(end.Source), Now);
         _reports.NoteUntaken(untaken);
         SuspectGap(untaken);
+    }
+
+    private sealed class InterruptedFeed(Source source, FeedReading reading, EntryOffer offer, ulong next)
+    {
+        public Source Source => source;
+
+        public FeedReading Reading => reading;
+
+        public EntryOffer Offer => offer;
+
+        public ulong Next => next;
     }
 }

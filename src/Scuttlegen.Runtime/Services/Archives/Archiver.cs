@@ -148,7 +148,10 @@ internal sealed partial class Archiver : IStoreService
         }
 
         var readingCut = await TryAsync(ReadCutAsync, cancellationToken).ConfigureAwait(false);
-        var reading = await TryAsync(ReadAsync, cancellationToken).ConfigureAwait(false);
+
+        // The next connection is needed for the rest of the snapshot. The store could not take the entries after it anyway.
+        var isSnapshotCutOff = readingCut is { Problem: ArchiveProblem.Unreachable } && !HasLookedSinceConnecting;
+        var reading = isSnapshotCutOff ? null : await TryAsync(ReadAsync, cancellationToken).ConfigureAwait(false);
         _isRead = readingCut is null && reading is null;
 
         // Now the store may ask other peers for what the archive does not have.
@@ -196,8 +199,8 @@ internal sealed partial class Archiver : IStoreService
         }
 
         // If the answer lists all feeds, forget up to which position the entries were read. The archive may be a new one, whose positions
-        // begin again.
-        if (content.IsComplete) _readUpTo = 0;
+        // begin again. But an interrupted pass has to advance. Each feed that is still lacking after it is searched anyway.
+        if (content.IsComplete && !_isInterrupted) _readUpTo = 0;
         if (!Answers)
         {
             _isRead = false;

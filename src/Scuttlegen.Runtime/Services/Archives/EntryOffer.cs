@@ -8,23 +8,28 @@ internal sealed class EntryOffer(IArchivedStore store, CancellationToken cancell
 {
     private const int BytesPerPart = 1024 * 1024;
 
+    // A slow link takes minutes to fill a part.
+    private static readonly TimeSpan LongestPart = TimeSpan.FromSeconds(1);
+
     private readonly Dictionary<Source, List<OfferedEntry>> _offered = [];
 
     // The runs of the next part that later entries of their feeds may join.
     private readonly Dictionary<Source, EntryRun> _open = [];
     private List<EntryRun> _part = [];
     private int _bytes;
+    private long _partBegan = store.Options.TimeProvider.GetTimestamp();
     private Task _taking = Task.CompletedTask;
 
     /// <summary>How many entries were added.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Begins an offer, and collects the store's verdicts on some feeds.</summary>
-    public static EntryOffer Begin(IArchivedStore store, List<ArchiveEntryInfo> feeds, CancellationToken cancellationToken)
+    /// <summary>Begins an offer or continues an interrupted one, and collects the store's verdicts on some feeds.</summary>
+    public static EntryOffer Begin(
+        IArchivedStore store, List<ArchiveEntryInfo> feeds, CancellationToken cancellationToken, EntryOffer? interrupted = null)
     {
         store.SetReading(true);
         using (store.Access.Gate.Enter()) store.Backlog.Verdicts.Watch(feeds);
-        return new EntryOffer(store, cancellationToken);
+        return interrupted ?? new EntryOffer(store, cancellationToken);
     }
 
     /// <summary>Adds an entry if the store lacks it, and returns whether it did.</summary>
@@ -37,7 +42,8 @@ internal sealed class EntryOffer(IArchivedStore store, CancellationToken cancell
         Count++;
         AddToPart(entry with { Frame = frame });
         _bytes += entry.Frame.Length;
-        if (_bytes >= BytesPerPart) await PassPartAsync().ConfigureAwait(false);
+        var isLate = store.Options.TimeProvider.GetElapsedTime(_partBegan) >= LongestPart;
+        if (_bytes >= BytesPerPart || isLate) await PassPartAsync().ConfigureAwait(false);
         return true;
     }
 
@@ -84,6 +90,7 @@ internal sealed class EntryOffer(IArchivedStore store, CancellationToken cancell
         _open.Clear();
         _part = [];
         _bytes = 0;
+        _partBegan = store.Options.TimeProvider.GetTimestamp();
     }
 
     private async Task TakeAsync(List<EntryRun> runs)

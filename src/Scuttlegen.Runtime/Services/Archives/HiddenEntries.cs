@@ -49,8 +49,14 @@ internal sealed class HiddenEntries(IArchivedStore store, ArchiveSearch search)
         if (first >= last.Position) return;
 
         var offer = EntryOffer.Begin(store, [last], cancellationToken);
-        await foreach (var entry in search.ReadFeedAsync(last.Source, first, cancellationToken).ConfigureAwait(false))
-            await offer.TryAddAsync(entry).ConfigureAwait(false);
-        await offer.FlushAsync().ConfigureAwait(false);
+        try
+        {
+            await foreach (var entry in search.ReadFeedAsync(last.Source, first, cancellationToken).ConfigureAwait(false))
+                await offer.TryAddAsync(entry).ConfigureAwait(false);
+        }
+        finally
+        {
+            await offer.FlushAsync().ConfigureAwait(false);
+        }
     }
 }
