@@ -30,6 +30,13 @@ internal sealed class ArchiveReader
     // asked for bytes, the client buffers only a thousand messages, and drops further ones.
     private const int BytesPerFetch = 320 * 1024;
 
+    // How many bytes to ask for until the link has shown that it is fast. More would hold up the pings and frames of a slow link, and the
+    // consumer would expire before the next request.
+    private const int BytesPerSlowFetch = 80 * 1024;
+
+    // At this rate, the larger fetch takes ten seconds.
+    private const int FastBytesPerSecond = BytesPerFetch / 10;
+
     // How many messages to ask for at once if only their headers are read.
     private const int HeadersPerFetch = 2000;
 
@@ -39,8 +46,13 @@ internal sealed class ArchiveReader
     // How many consumers to ask for within the timeout, while a server of the stream seems to be down.
     private const int MaxRequests = 20;
 
-    // The status of a direct get that finds no message.
-    private const int NotFound = 404;
+    // How often to repeat an empty fetch, in case a follower serves the consumer and is still behind.
+    private const int MaxRepeats = 10;
+
+    private static readonly TimeSpan RepeatDelay = TimeSpan.FromMilliseconds(100);
+
+    // By default, the client ends a fetch after half a minute. With these values it waits a minute for each message, its maximum.
+    private static readonly TimeSpan LongestFetch = TimeSpan.FromMinutes(2), LongestHeartbeat = TimeSpan.FromSeconds(30);
 
     // The leader of a stream hears from the other servers every second.
     private static readonly TimeSpan LongestSilence = TimeSpan.FromSeconds(2);
@@ -49,15 +61,16 @@ internal sealed class ArchiveReader
     private readonly INatsJSConsumer _consumer;
     private readonly ulong _last;
     private readonly bool _hasData;
-    private readonly TimeSpan _timeout;
-    private ulong _received, _position;
-    private bool _isAtEnd;
+    private readonly ArchiveRequests _requests;
+    private List<ArchivedMessage> _arrived = [];
+    private ulong _received, _position, _pending;
+    private bool _isAtEnd, _isLinkFast;
 
-    private ArchiveReader(INatsJSStream stream, INatsJSConsumer consumer, bool hasData, TimeSpan timeout)
+    private ArchiveReader(INatsJSStream stream, INatsJSConsumer consumer, bool hasData, ArchiveRequests requests)
     {
-        (_stream, _consumer, _hasData, _timeout) = (stream, consumer, hasData, timeout);
+        (_stream, _consumer, _hasData, _requests) = (stream, consumer, hasData, requests);
         _last = stream.Info.State.LastSeq;
-        _isAtEnd = consumer.Info.NumPending == 0;
+        _pending = consumer.Info.NumPending;
     }
 
     /// <summary>Begins to read.</summary>
@@ -65,10 +78,10 @@ internal sealed class ArchiveReader
     /// <param name="subjects">The subjects.</param>
     /// <param name="first">The first position to read; <see langword="null"/> to read only the last message of each subject.</param>
     /// <param name="hasData">Whether to read the data, and not only the headers.</param>
-    /// <param name="timeout">How long the client waits for an answer.</param>
+    /// <param name="requests">Makes further requests on the connection of the stream.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     public static async ValueTask<ArchiveReader> OpenAsync(
-        INatsJSStream stream, string subjects, ulong? first, bool hasData, TimeSpan timeout, CancellationToken cancellationToken)
+        INatsJSStream stream, string subjects, ulong? first, bool hasData, ArchiveRequests requests, CancellationToken cancellationToken)
     {
         var config = new ConsumerConfig
         {
@@ -81,8 +94,9 @@ internal sealed class ArchiveReader
             MemStorage = true,
             NumReplicas = 1,
         };
-        var consumer = await CreateAsync(stream, config, timeout, cancellationToken).ConfigureAwait(false);
-        var reader = new ArchiveReader(stream, consumer, hasData, timeout);
+        var consumer = await CreateAsync(stream, config, requests.Timeout, cancellationToken).ConfigureAwait(false);
+        var reader = new ArchiveReader(stream, consumer, hasData, requests);
+        await reader.EndIfNonePendingAsync(cancellationToken).ConfigureAwait(false);
         if (reader._isAtEnd) await stream.DeleteConsumerAsync(consumer.Info.Name, cancellationToken).ConfigureAwait(false);
         return reader;
     }
@@ -106,27 +120,52 @@ internal sealed class ArchiveReader
     public async ValueTask<bool> StopAsync(CancellationToken cancellationToken) =>
         !_isAtEnd && await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
 
-    private async ValueTask<List<ArchivedMessage>> FetchAsync(NatsJSFetchOpts part, CancellationToken cancellationToken)
+    /// <summary>Takes the messages that no fetch has returned. Call this after a fetch has failed.</summary>
+    public List<ArchivedMessage> TakeArrived()
     {
-        var messages = new List<ArchivedMessage>();
-        if (_isAtEnd) return messages;
-        await FetchAsync(part, messages, cancellationToken).ConfigureAwait(false);
-
-        // The next message alone may be larger.
-        if (messages.Count == 0 && !_isAtEnd)
-            await FetchAsync(new NatsJSFetchOpts { MaxMsgs = 1 }, messages, cancellationToken).ConfigureAwait(false);
-        if (messages.Count == 0 && !_isAtEnd) await ConfirmEndAsync(cancellationToken).ConfigureAwait(false);
-        if (_isAtEnd) await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
-        return messages;
+        var arrived = _arrived;
+        _arrived = [];
+        return arrived;
     }
 
-    /// <summary>
-    /// A fetch is empty if the remaining messages were deleted. But the client also returns nothing after the status 503, as when an uplink
-    /// fails. So ask the stream for the next message. Peers have no permission to ask the consumer.
-    /// </summary>
-    private async ValueTask ConfirmEndAsync(CancellationToken cancellationToken)
+    private async ValueTask<List<ArchivedMessage>> FetchAsync(NatsJSFetchOpts part, CancellationToken cancellationToken)
     {
-        if (!await FindEndAsync(cancellationToken).ConfigureAwait(false)) throw new NatsNoRespondersException();
+        if (_isAtEnd) return [];
+        var started = TimeProvider.System.GetTimestamp();
+        for (var repeats = 0; !await TryFetchAsync(part, cancellationToken).ConfigureAwait(false); repeats++)
+        {
+            if (repeats == MaxRepeats || !ArchiveRequests.IsReplicated(_stream)) throw new NatsNoRespondersException();
+            await Task.Delay(RepeatDelay, cancellationToken).ConfigureAwait(false);
+        }
+
+        var bytes = _arrived.Sum(static message => message.Size + message.Subject.Length);
+        _isLinkFast = bytes >= FastBytesPerSecond * TimeProvider.System.GetElapsedTime(started).TotalSeconds;
+        await EndIfNonePendingAsync(cancellationToken).ConfigureAwait(false);
+        if (_isAtEnd) await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
+        return TakeArrived();
+    }
+
+    /// <summary>Fetches, and returns whether messages have arrived or none is left.</summary>
+    private async ValueTask<bool> TryFetchAsync(NatsJSFetchOpts part, CancellationToken cancellationToken)
+    {
+        await ReceiveAsync(part, cancellationToken).ConfigureAwait(false);
+
+        // The next message alone may be larger.
+        if (!HasResult()) await ReceiveAsync(new NatsJSFetchOpts { MaxMsgs = 1 }, cancellationToken).ConfigureAwait(false);
+
+        // A fetch is empty if the remaining messages were deleted. But the client also returns nothing after the status 503, as when an
+        // uplink fails. So ask the stream for the next message. Peers have no permission to ask the consumer.
+        return HasResult() || await FindEndAsync(cancellationToken).ConfigureAwait(false);
+
+        bool HasResult() => _arrived.Count > 0 || _isAtEnd;
+    }
+
+    /// <summary>A consumer may live on a follower, which does not count the messages that it has yet to store.</summary>
+    private async ValueTask EndIfNonePendingAsync(CancellationToken cancellationToken)
+    {
+        if (_isAtEnd || _pending > 0) return;
+        if (ArchiveRequests.IsReplicated(_stream)) await FindEndAsync(cancellationToken).ConfigureAwait(false);
+        else _isAtEnd = true;
     }
 
     /// <summary>Older servers, such as 2.9, do not answer a fetch at all if the remaining messages were deleted.</summary>
@@ -150,8 +189,8 @@ internal sealed class ArchiveReader
     {
         var config = _consumer.Info.Config;
         var request = new StreamMsgGetRequest { Seq = Math.Max(_position + 1, config.OptStartSeq), NextBySubj = config.FilterSubject };
-        var answer = await _stream.GetDirectAsync<byte[]>(request, cancellationToken: cancellationToken).ConfigureAwait(false);
-        return _isAtEnd = answer.Headers?.Code == NotFound || ArchiveSubjects.ToMessage(answer).Position > _last;
+        var next = await _requests.GetFromLeaderAsync(_stream, request, cancellationToken).ConfigureAwait(false);
+        return _isAtEnd = next is null || next.Seq > _last;
     }
 
     /// <summary>
@@ -183,22 +222,22 @@ internal sealed class ArchiveReader
     private NatsJSFetchOpts ChoosePart() => (_consumer.Info.Config.MaxBatch, _hasData) switch
     {
         ( > 0 and var most, _) => new() { MaxMsgs = Math.Min(most, _hasData ? EntriesPerFetch : HeadersPerFetch) },
-        (_, true) => new() { MaxBytes = BytesPerFetch },
+        (_, true) => new() { MaxBytes = _isLinkFast ? BytesPerFetch : BytesPerSlowFetch },
         _ => new() { MaxMsgs = HeadersPerFetch },
     };
 
-    private async ValueTask FetchAsync(NatsJSFetchOpts part, List<ArchivedMessage> messages, CancellationToken cancellationToken)
+    private async ValueTask ReceiveAsync(NatsJSFetchOpts part, CancellationToken cancellationToken)
     {
-        // Nobody answers if the consumer is gone, with its stream or its server. The client alone would wait for half a minute.
-        using var silence = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        silence.CancelAfter(_timeout);
+        // Nobody answers if the consumer is gone, with its stream or its server.
+        var silence = _requests.Watch(_stream, _hasData, cancellationToken);
         try
         {
-            await foreach (var message in _consumer
-                .FetchNoWaitAsync(part, NatsRawSerializer<byte[]>.Default, silence.Token).ConfigureAwait(false))
+            var options = part with { Expires = LongestFetch, IdleHeartbeat = LongestHeartbeat };
+            var messages = _consumer.FetchNoWaitAsync(options, NatsRawSerializer<byte[]>.Default, silence.Token);
+            await foreach (var message in messages.ConfigureAwait(false))
             {
-                silence.CancelAfter(_timeout);
-                if (message.Metadata is { } metadata) messages.Add(Take(message, metadata));
+                silence.NoteAnswer();
+                if (message.Metadata is { } metadata) _arrived.Add(Take(message, metadata));
             }
 
             silence.Token.ThrowIfCancellationRequested();
@@ -206,6 +245,10 @@ internal sealed class ArchiveReader
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             if (!await IsSilentAtEndAsync(cancellationToken).ConfigureAwait(false)) throw new NatsNoReplyException();
+        }
+        finally
+        {
+            await silence.DisposeAsync().ConfigureAwait(false);
         }
     }
 
@@ -218,7 +261,8 @@ internal sealed class ArchiveReader
         }
 
         _position = metadata.Sequence.Stream;
-        _isAtEnd |= metadata.NumPending == 0 || metadata.Sequence.Stream >= _last;
+        _pending = metadata.NumPending;
+        _isAtEnd |= metadata.Sequence.Stream >= _last;
         return new ArchivedMessage(message.Subject, message.Headers, metadata.Sequence.Stream, _hasData ? message.Data ?? [] : null)
         {
             Time = metadata.Timestamp,

@@ -13,28 +13,21 @@ internal sealed partial class NatsArchive
 {
     private CutMessage _cut = CutMessage.None;
 
+    // Set while a part of the snapshot has arrived, and the rest has not.
+    private SnapshotDownload? _download;
+
     public ValueTask<ReadOnlyMemory<byte>> ReadSnapshotAsync(CancellationToken cancellationToken = default) =>
         AskAsync<ReadOnlyMemory<byte>>("read the snapshot of", async (_, jetStream, cancel) =>
         {
+            _download?.NoteWanted();
             if (_cut is not { HasSnapshot: true } cut) return default;
-            var (stream, parts) = await ListPartsAsync(jetStream, _subjects.OfUpload(cut.Upload), cancel).ConfigureAwait(false);
-
-            // If several peers have written the parts, they may be in any order. Their sizes say where each one belongs.
-            var (ends, places, length) = (EndsOf(parts), new Dictionary<ulong, int>(), 0);
-            for (var i = 0; i < cut.SnapshotParts; i++)
-            {
-                if (!ends.TryGetValue(_subjects.OfSnapshot(cut.Upload, i), out var part)) return default;
-                (places[part.Position], length) = (length, checked(length + part.Size));
-            }
-
-            var snapshot = new byte[length];
-            await foreach (var part in ReadAsync(stream, _subjects.OfUpload(cut.Upload), first: 1, hasData: true, cancel)
-                .ConfigureAwait(false))
-            {
-                if (places.TryGetValue(part.Position, out var place)) part.Data?.CopyTo(snapshot, place);
-            }
-
-            return snapshot;
+            var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            if (_download?.IsOf(cut.Upload, stream.Info.Created) != true)
+                _download = await BeginDownloadAsync(stream, cut, cancel).ConfigureAwait(false);
+            if (_download is not { } download) return default;
+            if (!download.IsComplete) await ContinueDownloadAsync(stream, cut, download, cancel).ConfigureAwait(false);
+            _download = null;
+            return download.IsComplete ? download.Bytes : default;
         }, cancellationToken);
 
     public async ValueTask EndRemovalAsync(CancellationToken cancellationToken = default) =>
@@ -47,6 +40,35 @@ internal sealed partial class NatsArchive
             var removed = _cut with { HoldsCovered = false, Deletions = LastLook.DeletionsOf(stream.Info) };
             return await PublishAsync(jetStream, removed, cancel).ConfigureAwait(false);
         }, cancellationToken).ConfigureAwait(false);
+
+    /// <summary>Lists the parts of a snapshot. Returns <see langword="null"/> if one is missing.</summary>
+    private async ValueTask<SnapshotDownload?> BeginDownloadAsync(INatsJSStream stream, CutMessage cut, CancellationToken cancel)
+    {
+        // If several peers have written the parts, they may be in any order. Their sizes say where each one belongs.
+        var parts = await ListAsync(stream, _subjects.OfUpload(cut.Upload), first: 1, cancel).ConfigureAwait(false);
+        var (ends, places, length) = (EndsOf(parts), new Dictionary<ulong, int>(), 0);
+        for (var i = 0; i < cut.SnapshotParts; i++)
+        {
+            if (!ends.TryGetValue(_subjects.OfSnapshot(cut.Upload, i), out var part)) return null;
+            (places[part.Position], length) = (length, checked(length + part.Size));
+        }
+
+        return new SnapshotDownload(cut.Upload, stream.Info.Created, places, length);
+    }
+
+    private async ValueTask ContinueDownloadAsync(INatsJSStream stream, CutMessage cut, SnapshotDownload download, CancellationToken cancel)
+    {
+        var reader = await ArchiveReader.OpenAsync(stream, _subjects.OfUpload(cut.Upload), download.Next, hasData: true, _requests, cancel)
+            .ConfigureAwait(false);
+        try
+        {
+            while (await reader.FetchAsync(cancel).ConfigureAwait(false) is { Count: > 0 } parts) parts.ForEach(download.Add);
+        }
+        finally
+        {
+            reader.TakeArrived().ForEach(download.Add);
+        }
+    }
 
     /// <summary>Finds the cut message among the last messages of all subjects, and checks what the stream has of the cut.</summary>
     private async ValueTask<CutMessage> ReadCutAsync(NatsJSContext jetStream, ICollection<ArchivedMessage> ends, CancellationToken cancel)

@@ -68,8 +68,7 @@ internal sealed partial class NatsArchive
         // Only a peer that writes probes for a second stream: now, and at each look. A reader may lack the permission.
         if (!_secondStream.HasStarted) _secondStream.Start(jetStream.Connection);
         var options = new NatsJSPubOpts { ExpectedLastSubjectSequence = previous };
-        var answer = await jetStream.PublishAsync(subject, data, NatsRawSerializer<ReadOnlyMemory<byte>>.Default, options, headers, cancel)
-            .ConfigureAwait(false);
+        var answer = await _requests.PublishAsync(subject, data, options, headers, cancel).ConfigureAwait(false);
         if (answer.Error is not { } conflict || !ArchiveErrors.IsLostRace(conflict))
         {
             answer.EnsureSuccess();
@@ -89,19 +88,10 @@ internal sealed partial class NatsArchive
     }
 
     /// <summary>The subject of the message at a position; <see langword="null"/> if there is no such message.</summary>
-    private static async ValueTask<string?> SubjectAtAsync(INatsJSStream stream, ulong position, CancellationToken cancel) =>
+    private async ValueTask<string?> SubjectAtAsync(INatsJSStream stream, ulong position, CancellationToken cancel) =>
         (await GetAsync(stream, new StreamMsgGetRequest { Seq = position }, cancel).ConfigureAwait(false))?.Subject;
 
     /// <summary>Asks the leader for a message, because a replica may be behind. Returns <see langword="null"/> if there is none.</summary>
-    private static async ValueTask<StoredMessage?> GetAsync(INatsJSStream stream, StreamMsgGetRequest request, CancellationToken cancel)
-    {
-        try
-        {
-            return (await stream.GetAsync(request, cancel).ConfigureAwait(false)).Message;
-        }
-        catch (NatsJSApiException gone) when (ArchiveErrors.IsGone(gone.Error))
-        {
-            return null;
-        }
-    }
+    private ValueTask<StoredMessage?> GetAsync(INatsJSStream stream, StreamMsgGetRequest request, CancellationToken cancel) =>
+        _requests.GetFromLeaderAsync(stream, request, cancel);
 }

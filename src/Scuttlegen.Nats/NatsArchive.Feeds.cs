@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using NATS.Client.JetStream;
-using NATS.Client.JetStream.Models;
 
 namespace Scuttlegen.Nats;
 
@@ -12,13 +11,12 @@ internal sealed partial class NatsArchive
     {
         // The first entry needs no consumer.
         var subject = _subjects.Of(feed.Source);
-        var (stream, head) = await AskAsync("read", async (_, jetStream, cancel) =>
+        var (stream, found) = await AskAsync("read", async (_, jetStream, cancel) =>
         {
             var opened = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
-            var request = new StreamMsgGetRequest { Seq = first, NextBySubj = subject };
-            var answer = await opened.GetDirectAsync<byte[]>(request, cancellationToken: cancel).ConfigureAwait(false);
-            return (opened, ArchiveSubjects.ToMessage(answer));
+            return (opened, await _requests.GetNextAsync(opened, subject, first, cancel).ConfigureAwait(false));
         }, cancellationToken).ConfigureAwait(false);
+        if (found is not { } head) yield break;
         if (_subjects.Read(head) is { } info) yield return new ArchiveEntry(info, head.Data);
         if (head.Position >= feed.Position) yield break;
 
@@ -34,7 +32,7 @@ internal sealed partial class NatsArchive
     {
         var reader = await AskAsync(
             "read",
-            (_, _, cancel) => ArchiveReader.OpenAsync(stream, subject, first, hasData: true, _options.Timeout, cancel),
+            (_, _, cancel) => ArchiveReader.OpenAsync(stream, subject, first, hasData: true, _requests, cancel),
             cancellationToken).ConfigureAwait(false);
         while (await AskAsync("read", FetchAsync, cancellationToken).ConfigureAwait(false) is { Count: > 0 } part)
         {

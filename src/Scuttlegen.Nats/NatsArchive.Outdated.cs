@@ -33,7 +33,7 @@ internal sealed partial class NatsArchive
         {
             var recordParts = parts.Count(part => !_subjects.IsSnapshot(part.Subject));
             var record = await ReadRecordAsync(stream, upload, recordParts, cancel).ConfigureAwait(false);
-            int[] likelyPartBytes = [_maxFrameBytes, parts.Max(static part => part.Size)];
+            int[] likelyPartBytes = [_maxFrameBytes, _formerFrameBytes, parts.Max(static part => part.Size)];
             return likelyPartBytes.Any(partBytes => CutUpload.Replaces(upload, record.Span, partBytes, cut.Position));
         }
     }

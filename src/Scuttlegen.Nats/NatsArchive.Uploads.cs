@@ -21,7 +21,10 @@ internal sealed partial class NatsArchive
         {
             // If the stream keeps its history, no peer deletes an upload. So a later try can always continue it.
             var replaced = _cut.Position;
-            var upload = new CutUpload(_subjects, cut, snapshot, _maxFrameBytes, _keepsHistory ? null : replaced);
+
+            // Earlier releases delete an upload unless its id names their size of a part, or the size of its largest part.
+            var partBytes = Math.Max(cut.Length, snapshot.Length) < _maxFrameBytes ? _formerFrameBytes : _maxFrameBytes;
+            var upload = new CutUpload(_subjects, cut, snapshot, partBytes, _keepsHistory ? null : replaced);
             try
             {
                 if (await UploadAsync(jetStream, upload, covered, cancel).ConfigureAwait(false)) return true;

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using NATS.Client.Core;
 using NATS.Client.JetStream;
@@ -11,8 +12,10 @@ namespace Scuttlegen.Nats;
 /// </summary>
 internal sealed partial class NatsArchive : IArchive
 {
-    // Larger entries would hold up what else is sent over the connection.
-    private const int MostFrameBytes = 256 * 1024;
+    // A message arrives whole or not at all. This size holds two full batches, and passes a connection that drops after 128 KiB.
+    private const int MostFrameBytes = 68 * 1024;
+
+    private const int MostSearchSteps = 4096;
 
     // The room for the headers of a message.
     private const int HeaderBytes = 512;
@@ -28,9 +31,16 @@ internal sealed partial class NatsArchive : IArchive
     private readonly SecondStreamProbe _secondStream;
     private readonly string _place;
 
+    // The entries that searches have found from a position on, since the last complete look. Each step downloads a whole entry, so a
+    // search that began again after each lost connection might never end.
+    private readonly ConcurrentDictionary<(Source Feed, ulong First), ArchiveEntryInfo> _searchSteps = [];
+
     // What the stream allowed at the last look.
     private bool _keepsHistory;
-    private int _maxFrameBytes;
+    private int _maxFrameBytes, _formerFrameBytes;
+
+    // Belongs to the connection of the present call. AskAsync sets it.
+    private volatile ArchiveRequests _requests = null!;
 
     private LastLook? _lastLook;
 
@@ -55,7 +65,8 @@ internal sealed partial class NatsArchive : IArchive
             var config = stream.Info.Config;
             NoteSize(stream);
             _keepsHistory = config.DenyDelete || config.DenyPurge;
-            _maxFrameBytes = MaxFrameBytes(session, config);
+            _maxFrameBytes = MaxFrameBytes(session, config, MostFrameBytes);
+            _formerFrameBytes = MaxFrameBytes(session, config, ArchiveRequests.LargestMessage);
             var hasSecondStream = _secondStream.HasFound;
             if (_secondStream.HasStarted) _secondStream.Start(jetStream.Connection);
             var risk = hasSecondStream ? ArchiveErrors.SecondStream(_subjects) : ArchiveStream.FindRisk(config, _subjects);
@@ -63,6 +74,8 @@ internal sealed partial class NatsArchive : IArchive
             var news = hasSecondStream ? null : await ReadNewEndsAsync(stream, after, cancel).ConfigureAwait(false);
             var ends = news ?? await ReadEndsAsync(stream, cancel).ConfigureAwait(false);
             if (news is null) _cut = await ReadCutAsync(jetStream, ends, cancel).ConfigureAwait(false);
+            if (news is null) _searchSteps.Clear();
+            if (_download?.IsAbandonedAfterLook() == true) _download = null;
             _lastLook = new LastLook(stream.Info);
             var position = ends.Select(static end => end.Position).Append(stream.Info.State.LastSeq).Max();
             return new ArchiveContent(position, [.. ends.Select(_subjects.Read).OfType<ArchiveEntryInfo>()])
@@ -88,9 +101,7 @@ internal sealed partial class NatsArchive : IArchive
             var (low, high, found) = (stream.Info.State.FirstSeq, feed.Position, feed);
             for (var middle = low; low < high; middle = low + ((high - low) / 2))
             {
-                var request = new StreamMsgGetRequest { Seq = middle, NextBySubj = _subjects.Of(feed.Source) };
-                var message = await stream.GetDirectAsync<byte[]>(request, cancellationToken: cancel).ConfigureAwait(false);
-                if (_subjects.Read(ArchiveSubjects.ToMessage(message)) is not { } entry) break;
+                if (await FindNextAsync(stream, feed.Source, middle, cancel).ConfigureAwait(false) is not { } entry) break;
 
                 // The last entry says nothing about those before it: it may be a copy of an old one.
                 if (entry.Position >= feed.Position) high = middle;
@@ -107,20 +118,25 @@ internal sealed partial class NatsArchive : IArchive
         var reader = await AskAsync("read", async (session, jetStream, cancel) =>
         {
             var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
-            return await ArchiveReader.OpenAsync(stream, _subjects.All, first, hasData: true, _options.Timeout, cancel)
-                .ConfigureAwait(false);
+            return await ArchiveReader.OpenAsync(stream, _subjects.All, first, hasData: true, _requests, cancel).ConfigureAwait(false);
         }, cancellationToken).ConfigureAwait(false);
 
         // The next part is fetched while the caller uses this one.
         var next = FetchAsync();
-        while (await next.ConfigureAwait(false) is { Count: > 0 } part)
+        while (true)
         {
-            next = FetchAsync();
+            await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            var part = next.IsCompletedSuccessfully ? await next.ConfigureAwait(false) : reader.TakeArrived();
+            if (part.Count == 0) break;
+            if (next.IsCompletedSuccessfully) next = FetchAsync();
             foreach (var message in part)
             {
                 if (_subjects.Read(message) is { } end) yield return new ArchiveEntry(end, message.Data);
             }
         }
+
+        // A failure is thrown only after the entries that have arrived before it.
+        await next.ConfigureAwait(false);
 
         Task<List<ArchivedMessage>> FetchAsync() =>
             AskAsync("read", (_, _, cancel) => reader.FetchAsync(cancel), cancellationToken).AsTask();
@@ -155,9 +171,20 @@ internal sealed partial class NatsArchive : IArchive
 
     public ValueTask DisposeAsync() => default;
 
+    /// <summary>One step of a search: the first entry of a feed from a position on.</summary>
+    private async ValueTask<ArchiveEntryInfo?> FindNextAsync(INatsJSStream stream, Source feed, ulong first, CancellationToken cancel)
+    {
+        if (_searchSteps.TryGetValue((feed, first), out var known)) return known;
+        var message = await _requests.GetNextAsync(stream, _subjects.Of(feed), first, cancel).ConfigureAwait(false);
+        if (message is null || _subjects.Read(message.Value) is not { } entry) return null;
+        if (_searchSteps.Count >= MostSearchSteps) _searchSteps.Clear();
+        return _searchSteps[(feed, first)] = entry;
+    }
+
     private async ValueTask RemoveAsync(IReadOnlyList<ulong> positions, bool overwrites, CancellationToken cancellationToken) =>
         await AskAsync("delete updates from", async (_, jetStream, cancel) =>
         {
+            _searchSteps.Clear();
             await DeleteAsync(jetStream, positions, overwrites, cancel).ConfigureAwait(false);
             return true;
         }, cancellationToken).ConfigureAwait(false);
@@ -178,6 +205,7 @@ internal sealed partial class NatsArchive : IArchive
             errors = session.ErrorCount;
             using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, session.ClosedToken);
             var jetStream = session.GetJetStream(_options.Domain, _options.Timeout);
+            _requests = new ArchiveRequests(jetStream);
             try
             {
                 return await call(session, jetStream, either.Token).ConfigureAwait(false);
@@ -199,8 +227,7 @@ internal sealed partial class NatsArchive : IArchive
     private async IAsyncEnumerable<ArchivedMessage> ReadAsync(
         INatsJSStream stream, string subjects, ulong? first, bool hasData, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var reader = await ArchiveReader.OpenAsync(stream, subjects, first, hasData, _options.Timeout, cancellationToken)
-            .ConfigureAwait(false);
+        var reader = await ArchiveReader.OpenAsync(stream, subjects, first, hasData, _requests, cancellationToken).ConfigureAwait(false);
         while (await reader.FetchAsync(cancellationToken).ConfigureAwait(false) is { Count: > 0 } messages)
         {
             foreach (var message in messages) yield return message;
@@ -232,9 +259,9 @@ internal sealed partial class NatsArchive : IArchive
                 }
             });
 
-    private static int MaxFrameBytes(NatsSession session, StreamConfig config)
+    private static int MaxFrameBytes(NatsSession session, StreamConfig config, int limit)
     {
-        var most = Math.Min(MostFrameBytes, session.MaxFrameBytes);
+        var most = Math.Min(limit, session.MaxFrameBytes);
         return (config.MaxMsgSize > 0 ? Math.Min(most, config.MaxMsgSize) : most) - HeaderBytes;
     }
 

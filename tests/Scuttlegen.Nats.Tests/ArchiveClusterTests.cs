@@ -1,5 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
+using NATS.Client.Core;
+using NATS.Client.JetStream;
 
 namespace Scuttlegen.Nats.Tests;
 
@@ -7,6 +9,62 @@ namespace Scuttlegen.Nats.Tests;
 [Slow]
 public sealed class ArchiveClusterTests
 {
+    /// <summary>A follower answers direct gets and serves consumers while it stores what it has missed.</summary>
+    [Fact]
+    public async Task A_follower_that_is_behind_hides_no_entry()
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        await using var cluster = await Archives.Cluster.StartAsync();
+        await using (var creator = await Archives.OpenAsync(cluster.Url, new NatsArchiveOptions { Replicas = 3 }))
+        {
+            creator.Dispatch(new Added(1));
+            await Archives.ConfirmAsync(creator);
+        }
+
+        await using var connection = new NatsConnection(new NatsOpts { Url = cluster.Url });
+        var stream = await new NatsJSContext(connection).GetStreamAsync(Archives.Stream, cancellationToken: cancel);
+        var leader = stream.Info.Cluster!.Leader![^1] - '0';
+        var follower = cluster.Servers[(leader + 1) % 3];
+        await using var writer = await Archives.Client.ConnectAsync(cluster.Servers[leader]);
+        await using var reader = await Archives.Client.ConnectAsync(follower);
+        for (var round = 0; round < 3; round++)
+        {
+            await follower.FreezeAsync();
+            await WriteFeedAsync(entries: 800);
+            var last = await WriteFeedAsync(entries: 2);
+            follower.Thaw();
+
+            await NatsServer.UntilAsync(() => TryReadAsync(last));
+        }
+
+        // On a busy machine, the follower may stay behind for so long that a call fails. That is allowed, but a wrong answer is not.
+        async Task<bool> TryReadAsync(ArchiveEntryInfo last)
+        {
+            try
+            {
+                Assert.Equal(last.Position - 1, (await reader.Archive.FindAsync(last, sequence: 0, cancel))?.Position);
+                Assert.Contains(last, (await reader.Archive.LookAsync(0, cancel)).Feeds);
+                return true;
+            }
+            catch (ArchiveException failure) when (failure.Problem == ArchiveProblem.Unreachable)
+            {
+                return false;
+            }
+        }
+
+        async Task<ArchiveEntryInfo> WriteFeedAsync(ulong entries)
+        {
+            var end = new ArchiveEntryInfo(new Source(PeerId.NewRandom(), 1), 0, 0, 0, 0);
+            for (var sequence = 1UL; sequence <= entries; sequence++)
+            {
+                end = end with { FirstSequence = sequence, Sequence = sequence };
+                end = end with { Position = await writer.Archive.AppendAsync(new(end, new byte[10_000]), cancel) };
+            }
+
+            return end;
+        }
+    }
+
     [Fact]
     public async Task Updates_cuts_and_new_readers_work_after_a_server_was_killed()
     {

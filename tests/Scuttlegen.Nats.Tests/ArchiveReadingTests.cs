@@ -38,8 +38,9 @@ public sealed class ArchiveReadingTests
         await using var connection = new NatsConnection(new NatsOpts { Url = server.Url });
         await WriteFeedAsync(client);
         var stream = await new NatsJSContext(connection).GetStreamAsync(Archives.Stream, cancellationToken: Cancel);
+        var requests = new ArchiveRequests(new(connection, new NatsJSOpts(connection.Opts, requestTimeout: TimeSpan.FromSeconds(2))));
         var reader = await ArchiveReader.OpenAsync(
-            stream, $"scuttlegen.{Archives.Store}.archive.>", first: 1, hasData: true, TimeSpan.FromSeconds(2), Cancel);
+            stream, $"scuttlegen.{Archives.Store}.archive.>", first: 1, hasData: true, requests, Cancel);
         await stream.DeleteConsumerAsync(await stream.ListConsumerNamesAsync(Cancel).SingleAsync(Cancel), Cancel);
 
         var failure = await Assert.ThrowsAnyAsync<NatsException>(async () => await reader.FetchAsync(Cancel));

@@ -6,8 +6,8 @@ namespace Scuttlegen.Nats.Tests;
 /// <summary>Uploads of snapshots that fail, are interrupted, or run at the same time.</summary>
 public sealed class ArchiveUploadTests
 {
-    // A snapshot of this size takes four messages.
-    private const int SnapshotBytes = 1_000_000, Parts = 4;
+    // A snapshot of this size takes 15 messages.
+    private const int SnapshotBytes = 1_000_000, Parts = 15;
 
     private static readonly Dictionary<Source, ulong> NothingCovered = [];
     private static readonly NatsArchiveOptions History = new() { KeepsHistory = true }, RoomForOne = new() { Capacity = 1_200_000 };
@@ -80,7 +80,7 @@ public sealed class ArchiveUploadTests
         await using var server = await Archives.StartAsync();
         await using var first = await Archives.Client.ConnectAsync(server, RoomForOne);
         await using var second = await Archives.Client.ConnectAsync(server);
-        using var older = new PausedSnapshot(seed: 1, afterParts: 3);
+        using var older = new PausedSnapshot(seed: 1, afterParts: Parts - 1);
         using var newer = new PausedSnapshot(seed: 2, afterParts: 0);
         var writingOlder = WriteAsync(first, 1, older.Paused);
         await older.WhenPaused;
@@ -222,7 +222,7 @@ public sealed class ArchiveUploadTests
 
         /// <summary>Eight bytes of each part.</summary>
         public IEnumerable<long> Samples =>
-            Enumerable.Range(0, Parts).Select(part => BinaryPrimitives.ReadInt64BigEndian(Bytes.AsSpan(part * 270_000)));
+            Enumerable.Range(0, Parts).Select(part => BinaryPrimitives.ReadInt64BigEndian(Bytes.AsSpan(part * 69_200)));
 
         public ReadOnlyMemory<byte> Paused => CreateMemory(Bytes.Length);
 
