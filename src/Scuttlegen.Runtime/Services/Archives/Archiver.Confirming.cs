@@ -12,6 +12,10 @@ internal sealed partial class Archiver
     private volatile int _connectionChangesAtLook;
     private volatile bool _isDisconnected;
 
+    // How often the transport has lost its connection: until now, and when the last successful look ended.
+    private int _losses;
+    private volatile int _lossesAtAnswer;
+
     /// <summary>
     /// Whether this peer has looked at the archive since the connection changed. If not, nothing counts as confirmed: the archive's server
     /// may have lost its last entries in a power cut, or may have been restored from a backup.
@@ -129,6 +133,7 @@ internal sealed partial class Archiver
     private void NoteConnection(bool isConnected)
     {
         Interlocked.Increment(ref _connectionChanges);
+        if (!isConnected) Interlocked.Increment(ref _losses);
         _isDisconnected = !isConnected;
     }
 }

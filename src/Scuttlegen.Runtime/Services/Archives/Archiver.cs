@@ -79,6 +79,12 @@ internal sealed partial class Archiver : IStoreService
     /// <summary>Whether the archive has answered the last look, and the connection has not changed since.</summary>
     public bool Answers => _answers && HasLookedSinceConnecting;
 
+    /// <summary>
+    /// Whether the archive has answered the last look, and no connection was lost since. Unlike <see cref="Answers"/>, this also holds if
+    /// the look began before the connection was reported. The next look then comes only after the reading, which may take minutes.
+    /// </summary>
+    public bool IsReached => Answers || (_answers && !_isDisconnected && _lossesAtAnswer == Volatile.Read(ref _losses));
+
     /// <summary>Whether the archive <see cref="Answers"/>, and the store was given all that it lacked of the archive.</summary>
     public bool IsRead => Answers && _isRead;
 
@@ -207,6 +213,7 @@ internal sealed partial class Archiver : IStoreService
             _hidden.NoteConnection(content.Feeds);
         }
 
+        _lossesAtAnswer = Volatile.Read(ref _losses);
         (_content, _mustLook, _connectionChangesAtLook, _answers) = (content, false, connectionChanges, true);
         Signal();
     }

@@ -222,7 +222,7 @@ internal sealed class SyncTracker<TState> : Module
     {
         _archiver = archiver;
         _finder.Refused.Archiver = archiver;
-        Contact.NoteArchive(archiver.Answers, archiver.IsRead, archiver.Backlog);
+        Contact.NoteArchive(archiver.IsReached, archiver.IsRead, archiver.Backlog);
         if (archiver.Answers) _marks?.NoteArchive(archiver.EndOf);
         Update();
     }
@@ -245,7 +245,7 @@ internal sealed class SyncTracker<TState> : Module
     public override void TurnStored(TimeSpan now)
     {
         // The archive may have answered before a turn had noted the connection.
-        if (_archiver is { Answers: true } && !Contact.ArchiveAnswers && _replica.Context.IsConnected) NoteArchive(_archiver);
+        if (_archiver is { IsReached: true } && !Contact.ArchiveAnswers && _replica.Context.IsConnected) NoteArchive(_archiver);
         if (_replica.Context.Options.SyncsWithSameKey) _marks?.NoteReceived(_replica.Self);
         Update();
         Contact.AskIfNeeded();
