@@ -6,7 +6,8 @@ namespace Scuttlegen.Simulation;
 
 /// <summary>
 /// The status of whole stores that share an archive. A peer that is up to date has the updates of all writers. Authors who may not write
-/// change nobody's phase or health, and entries that are not taken cause little traffic. An erasure leaves no copy.
+/// change nobody's phase or health, and entries that are not taken cause little traffic. An erasure leaves no copy. A new peer
+/// gets everything over a link that keeps dropping.
 /// </summary>
 internal sealed class ArchiveScenario(World world) : IAsyncDisposable
 {
@@ -61,7 +62,31 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
         await WatchAsync(seconds: 60, AssertFine);
         await WatchTrafficAsync(AssertFine);
         foreach (var site in _watched) Assert.Null(await site.Store.Sync.TryCatchUpAsync());
+        await JoinOverDroppingLinkAsync();
         await CheckErasureAsync();
+    }
+
+    private async Task JoinOverDroppingLinkAsync()
+    {
+        var process = new SimulatedProcess(world, "a peer on a poor link");
+        var transport = new MemoryArchiveTransport(_archive) { ReportWrongCall = _wrongCalls.Add };
+        var link = new DroppingLink(process, transport);
+        var store = (await OpenAsync(process, transport, static o => o)).Store;
+
+        // Each connection carries an entry at least. So a peer makes progress if it does not read the same entries again and again. It
+        // reads a feed with a gap or damage once more from its start, and then retries the first entry that it has not taken.
+        var mostBytes = 3 * _archive.Entries.Sum(static entry => entry.Frame.Length);
+        for (var end = world.Now + TimeSpan.FromMinutes(10); store.Sync.Status.Phase != SyncPhase.UpToDate; await _clock.WaitAsync(0.1))
+        {
+            var status = store.Sync.Status;
+            Assert.True(world.Now < end, $"A peer on a poor link is still {status}");
+            if (link.IsDelivering) Assert.True(status.Phase == SyncPhase.CatchingUp, $"At {world.Now}, a reading peer is {status}");
+            if (link.IsDown) Assert.True(status.Phase == SyncPhase.Offline, $"At {world.Now}, a peer without a link is {status}");
+            Assert.InRange(transport.Archive.BytesRead, 0, mostBytes);
+        }
+
+        AssertCompleteIfUpToDate(store);
+        await store.DisposeAsync();
     }
 
     private async Task CheckErasureAsync()
@@ -210,10 +235,15 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
         return count;
     }
 
-    private async Task<Site> OpenAsync(InMemoryNetwork? network, Func<StoreOptions, StoreOptions> configure, string? name = null)
+    private Task<Site> OpenAsync(InMemoryNetwork? network, Func<StoreOptions, StoreOptions> configure, string? name = null)
     {
         var process = new SimulatedProcess(world, name ?? $"site {_sites.Count}");
-        var transport = new MemoryArchiveTransport(_archive, network) { ReportWrongCall = _wrongCalls.Add };
+        return OpenAsync(process, new MemoryArchiveTransport(_archive, network) { ReportWrongCall = _wrongCalls.Add }, configure);
+    }
+
+    private async Task<Site> OpenAsync(
+        SimulatedProcess process, MemoryArchiveTransport transport, Func<StoreOptions, StoreOptions> configure)
+    {
         var table = new LedgerTable { IsOrderedByClock = true, HashesStates = true, Level = world.Any([0, 7]), Strangers = _strangers };
         var store = await LedgerStore.OpenAsync(Configure, table);
         _sites.Add(new Site(store, process, transport.Archive));

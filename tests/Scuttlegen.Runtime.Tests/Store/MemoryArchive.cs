@@ -43,6 +43,9 @@ internal sealed class MemoryArchive : IArchive
     /// <summary>The size of the entries that one peer has read.</summary>
     public int BytesRead { get; private set; }
 
+    /// <summary>Called before one peer gets the result of a look, or an entry, with the bytes that this takes. It may throw.</summary>
+    public Func<int, CancellationToken, Task>? Carrying { get; set; }
+
     private IEnumerable<ArchiveEntryInfo> Infos => Entries.Select(static entry => entry.Info);
 
     public MemoryArchive Share() => new() { _shared = _shared };
@@ -56,14 +59,15 @@ internal sealed class MemoryArchive : IArchive
         lock (_shared) _shared.Entries = Entries.Replace(entry, entry with { Frame = frame });
     }
 
-    public ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken)
+    public async ValueTask<ArchiveContent> LookAsync(ulong after, CancellationToken cancellationToken)
     {
         Looks++;
+        if (Carrying is { } carrying) await carrying(0, cancellationToken);
         ThrowIfDown();
         lock (_shared)
         {
             var ends = Infos.Reverse().DistinctBy(static entry => entry.Source);
-            return new(new ArchiveContent(_shared.Position, [.. ends]) { Cut = _shared.Cut, MayHaveGaps = MayHaveGaps });
+            return new ArchiveContent(_shared.Position, [.. ends]) { Cut = _shared.Cut, MayHaveGaps = MayHaveGaps };
         }
     }
 
@@ -73,7 +77,7 @@ internal sealed class MemoryArchive : IArchive
     public IAsyncEnumerable<ArchiveEntry> ReadAsync(ulong first, CancellationToken cancellationToken)
     {
         lock (_shared) _shared.Reads++;
-        return Entries.Where(entry => entry.Info.Position >= first).Select(CountBytes).ToAsyncEnumerable();
+        return Entries.Where(entry => entry.Info.Position >= first).ToAsyncEnumerable().Select(CarryAsync);
     }
 
     public ValueTask<ulong> AppendAsync(ArchiveEntry entry, CancellationToken cancellationToken)
@@ -111,8 +115,9 @@ internal sealed class MemoryArchive : IArchive
 
     public ValueTask DisposeAsync() => default;
 
-    private ArchiveEntry CountBytes(ArchiveEntry entry)
+    private async ValueTask<ArchiveEntry> CarryAsync(ArchiveEntry entry, CancellationToken cancellationToken)
     {
+        if (Carrying is { } carrying) await carrying(entry.Frame.Length, cancellationToken);
         BytesRead += entry.Frame.Length;
         return entry;
     }

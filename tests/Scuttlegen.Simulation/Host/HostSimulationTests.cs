@@ -18,7 +18,7 @@ public sealed class HostSimulationTests
         string[] faults =
         [
             "a deleted entry", "a damaged entry", "a restamp", "a future date on a lost disk", "an unsigned program", "a stranger's date",
-            "a stranger's gap", "a stranger's damage", "a silent stranger", "a peer that is CatchingUp",
+            "a stranger's gap", "a stranger's damage", "a silent stranger", "a peer that is CatchingUp", "a link that drops",
         ];
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }
