@@ -34,7 +34,7 @@ internal sealed class ArchiveBacklog(
 
     private readonly EntryRetries _retries = new();
     private readonly Dictionary<Source, UntakenFeed> _untaken = [];
-    private ArchiveEntryInfo[] _gaps = [];
+    private ArchiveEntryInfo[] _gaps = [], _doubtfulGaps = [];
 
     public ArchiveVerdicts Verdicts { get; } = new(intake, gossip, context);
 
@@ -57,6 +57,10 @@ internal sealed class ArchiveBacklog(
         .Select(UntakenFeed.DescribeGap)
         .FirstOrDefault();
 
+    /// <summary>Describes a gap before a single entry, after which another peer than the author has continued the feed.</summary>
+    public string? FindDoubtfulGap() =>
+        _doubtfulGaps.Where(last => Misses(last.Source, last.Sequence)).Select(UntakenFeed.DescribeGap).FirstOrDefault();
+
     public UntakenFeed? Find(Source source) => _untaken.GetValueOrDefault(source);
 
     /// <summary>Whether new updates of a source could change the state.</summary>
@@ -74,7 +78,11 @@ internal sealed class ArchiveBacklog(
     }
 
     /// <summary>Sets the last entry after the gap, for each feed that has one.</summary>
-    public void NoteGaps(IEnumerable<ArchiveEntryInfo> ends) => _gaps = [.. ends];
+    public void NoteGaps(IEnumerable<ArchiveEntryInfo> ends, IEnumerable<ArchiveEntryInfo> doubtful)
+    {
+        _gaps = [.. ends];
+        _doubtfulGaps = [.. doubtful];
+    }
 
     /// <summary>Forgets the feeds that the store has taken meanwhile, or that the archive no longer has.</summary>
     public void KeepOnly(List<ArchiveEntryInfo> lacking)

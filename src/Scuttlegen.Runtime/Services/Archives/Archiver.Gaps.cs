@@ -38,6 +38,7 @@ internal sealed partial class Archiver
         var ends = content.Feeds.ToDictionary(static feed => feed.Source);
         var covered = _store.Read(static peer => peer.GetCovered());
         var stranded = new List<ArchiveEntryInfo>();
+        var doubtful = new List<ArchiveEntryInfo>();
         _mustFindGaps = false;
         _gaps.Clear();
         foreach (var feed in entries.GroupBy(static entry => entry.Source).Where(feed => ends.ContainsKey(feed.Key)))
@@ -53,7 +54,15 @@ internal sealed partial class Archiver
             var isLastReached = last.Sequence > 0 && last.FirstSequence <= reached + 1;
             var beyond = feed.Where(entry => entry.Sequence > reached).ToList();
             var linked = beyond.Where((entry, index) => ArchiveSearch.Continues(entry, index == 0 ? reached : beyond[index - 1].Sequence));
-            if (isLastReached && !linked.Any()) continue;
+            if (isLastReached && !linked.Any())
+            {
+                // Only the author knows that. Another peer may have filled just a part of a gap.
+                if (beyond.Count == 0 || await _search.IsByAuthorAsync(last, cancellationToken).ConfigureAwait(false)) continue;
+                doubtful.Add(beyond[^1]);
+                _gaps[feed.Key] = last;
+                _mustFindGaps |= ends[feed.Key].Position != last.Position;
+                continue;
+            }
 
             // Also ignore those that the author itself has passed by, with a new update that they do not follow.
             var isPassedBy = end == last && !beyond.Exists(entry => ArchiveSearch.Continues(entry, reached));
@@ -69,7 +78,7 @@ internal sealed partial class Archiver
         }
 
         _endsBeforeGaps = ends;
-        _store.Access.Announce(() => Backlog.NoteGaps(stranded));
+        _store.Access.Announce(() => Backlog.NoteGaps(stranded, doubtful));
         return content with { Feeds = [.. ends.Values] };
     }
 

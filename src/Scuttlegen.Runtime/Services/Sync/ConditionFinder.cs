@@ -121,6 +121,8 @@ internal sealed class ConditionFinder<TState>
 
         if (Refused.Archiver?.Backlog.FindProblem() is { } untaken)
             Add(isAuthority ? StoreCondition.ArchiveFails : StoreCondition.ArchiveNotTaken, untaken);
+        else if (Refused.Archiver?.Backlog.FindDoubtfulGap() is { } gap)
+            Add(isAuthority ? StoreCondition.ArchiveFails : StoreCondition.ArchiveHasLaterEntry, gap);
 
         // The authority's state is right without a device's updates, and the device says why they wait.
         if (isAuthority) return;

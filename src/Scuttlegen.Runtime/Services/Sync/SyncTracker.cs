@@ -356,7 +356,7 @@ internal sealed class SyncTracker<TState> : Module
             each.Condition == StoreCondition.WriterMuted || (each.Condition == StoreCondition.ClockBehind && _replica.Members.Count < 2));
 
         // The time since the last sync can make a store unhealthy, so a new cause needs its check level.
-        conditions.RemoveAll(each => each.Condition == StoreCondition.ArchiveNotTaken && !HoldsWaits(each));
+        conditions.RemoveAll(each => each.Cause == SyncCause.Archive && !HoldsWaits(each));
         var advances = _marks is null || _marks.Changes != _sampled.Marks || _pending.Count == 0;
         _ages.Note(Contact.LastContact, advances && ChoosePhase(conditions, health, isOpen: true).Phase == SyncPhase.UpToDate);
         _sampled = (_replica.Context.Now, _marks?.Changes ?? 0);
