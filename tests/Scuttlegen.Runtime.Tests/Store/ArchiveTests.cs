@@ -67,21 +67,14 @@ public class ArchiveTests
     [Fact]
     public async Task A_store_rests_if_the_archive_has_false_updates_under_its_name()
     {
-        var (archive, time) = (new EmptyArchive(), new RunningClock());
-        await using var author = await LedgerStore.OpenAsync(o => o.AllowUnsigned() with
-        {
-            TimeProvider = time,
-            TransportFactory = _ => new ArchivingTransport(new InMemoryNetwork().Connect(), archive),
-        });
+        var archive = new EmptyArchive();
+        await using var author = await LedgerStore.OpenAsync(o => Use(o, archive));
         await Eventually.Holds(() => archive.Looks == 1);
         archive.Feeds = [new ArchiveEntryInfo(author.Source, 1, 1, 0xBAD, 1)];
-        for (var i = 0; i < 5; i++) author.Dispatch(new Noted("true"));
+        for (var i = 0; i < 5; i++) await author.DispatchAsync(new Added(1), TestContext.Current.CancellationToken);
         await Eventually.Holds(() => archive.Looks > 1);
 
-        var before = time.Reads;
-        await Task.Delay(300, TestContext.Current.CancellationToken);
-
-        Assert.InRange(time.Reads - before, 0, 2000);
+        await UntilWaitingAsync(author, "updates to archive");
     }
 
     /// <summary>Otherwise the archive would lack what the second cut covers, until it has that cut too.</summary>
@@ -145,8 +138,8 @@ public class ArchiveTests
             await cutter.FlushAsync(cancel);
         }
 
-        var (time, decoding, mayDecode) = (new RunningClock(), new TaskCompletionSource(), new TaskCompletionSource());
-        await using var reader = await LedgerStore.OpenAsync(o => Use(o, archive) with { TimeProvider = time }, new LedgerTable
+        var (decoding, mayDecode) = (new TaskCompletionSource(), new TaskCompletionSource());
+        await using var reader = await LedgerStore.OpenAsync(o => Use(o, archive), new LedgerTable
         {
             HashesStates = true,
             ReadingState = () =>
@@ -157,12 +150,9 @@ public class ArchiveTests
         });
         await Eventually.Holds(() => decoding.Task.IsCompleted);
 
-        var before = time.Reads;
-        await Task.Delay(300, cancel);
-        var reads = time.Reads - before;
+        await UntilWaitingAsync(reader, "the archive's snapshot to be adopted");
         mayDecode.SetResult();
 
-        Assert.InRange(reads, 0, 500);
         reader.Dispatch(new Noted("archived after the snapshot was adopted"));
         await Eventually.Holds(() => reader.Statistics.UpdatesCut == 1 && archive.Feeds.Any(feed => feed.Source == reader.Source));
     }
@@ -260,6 +250,10 @@ public class ArchiveTests
         await Eventually.Holds(() => store.Sync.Status.Phase == Sync.SyncPhase.UpToDate);
         mayCut.SetResult();
     }
+
+    /// <summary>A wait is listed only while its condition is false. So a loop that spins never has one.</summary>
+    private static Task UntilWaitingAsync(LedgerStore store, string what) =>
+        Eventually.Holds(() => store.Driver.Access.Waits.ToList().Exists(wait => wait.What == what));
 
     private static StoreOptions Use(StoreOptions options, IArchive archive, ITransport? connection = null) =>
         options.AllowUnsigned().UseTransport(new ArchivingTransport(connection ?? new InMemoryNetwork().Connect(), archive));
