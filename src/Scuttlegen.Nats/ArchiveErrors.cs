@@ -9,7 +9,7 @@ namespace Scuttlegen.Nats;
 internal static class ArchiveErrors
 {
     // Error codes of the NATS server (server/errors.json).
-    public const int StreamNotFound = 10059, StreamNameInUse = 10058;
+    public const int StreamNotFound = 10059, StreamNameInUse = 10058, ConsumerNotFound = 10014;
 
     /// <summary>The description of <see cref="WrongLastSequence"/> if the server knows no message of the subject.</summary>
     public const string SubjectIsEmpty = "wrong last sequence: 0";

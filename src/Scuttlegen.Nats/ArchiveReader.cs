@@ -97,7 +97,7 @@ internal sealed class ArchiveReader
         var consumer = await CreateAsync(stream, config, requests.Timeout, cancellationToken).ConfigureAwait(false);
         var reader = new ArchiveReader(stream, consumer, hasData, requests);
         await reader.EndIfNonePendingAsync(cancellationToken).ConfigureAwait(false);
-        if (reader._isAtEnd) await stream.DeleteConsumerAsync(consumer.Info.Name, cancellationToken).ConfigureAwait(false);
+        if (reader._isAtEnd) await reader.DeleteAsync(cancellationToken).ConfigureAwait(false);
         return reader;
     }
 
@@ -118,7 +118,7 @@ internal sealed class ArchiveReader
 
     /// <summary>Deletes the consumer before the last message, and returns whether there was one.</summary>
     public async ValueTask<bool> StopAsync(CancellationToken cancellationToken) =>
-        !_isAtEnd && await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
+        !_isAtEnd && await DeleteAsync(cancellationToken).ConfigureAwait(false);
 
     /// <summary>Takes the messages that no fetch has returned. Call this after a fetch has failed.</summary>
     public List<ArchivedMessage> TakeArrived()
@@ -141,8 +141,21 @@ internal sealed class ArchiveReader
         var bytes = _arrived.Sum(static message => message.Size + message.Subject.Length);
         _isLinkFast = bytes >= FastBytesPerSecond * TimeProvider.System.GetElapsedTime(started).TotalSeconds;
         await EndIfNonePendingAsync(cancellationToken).ConfigureAwait(false);
-        if (_isAtEnd) await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
+        if (_isAtEnd) await DeleteAsync(cancellationToken).ConfigureAwait(false);
         return TakeArrived();
+    }
+
+    private async ValueTask<bool> DeleteAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await _stream.DeleteConsumerAsync(_consumer.Info.Name, cancellationToken).ConfigureAwait(false);
+        }
+        catch (NatsJSApiException gone) when (gone.Error.ErrCode == ArchiveErrors.ConsumerNotFound)
+        {
+            // The consumer has expired while a slow link carried its last messages.
+            return false;
+        }
     }
 
     /// <summary>Fetches, and returns whether messages have arrived or none is left.</summary>

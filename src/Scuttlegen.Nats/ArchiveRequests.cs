@@ -34,7 +34,7 @@ internal sealed class ArchiveRequests(NatsJSContext jetStream)
                 .PublishAsync(subject, data, NatsRawSerializer<ReadOnlyMemory<byte>>.Default, options, headers, token),
             cancel);
 
-    /// <summary>Asks any server for the first message of a subject from a position on. Only the leader may say that there is none.</summary>
+    /// <summary>Asks any server for the first message of a subject from a position on. Only the leader may say there is none.</summary>
     public async ValueTask<ArchivedMessage?> GetNextAsync(INatsJSStream stream, string subject, ulong first, CancellationToken cancel)
     {
         var request = new StreamMsgGetRequest { Seq = first, NextBySubj = subject };

@@ -61,6 +61,10 @@ internal sealed partial class Archiver
         cancellationToken.ThrowIfCancellationRequested();
     }
 
+    /// <summary>Whether the archive's snapshot covers updates that the store does not hold.</summary>
+    private bool LacksCovered() =>
+        _archivedCut is { } cut && _store.Read(peer => cut.Covered.Values.Any(end => peer.LastSequenceOf(end.Source) < end.Sequence));
+
     /// <summary>Whether the archive has the snapshot of a cut, or that of a better one.</summary>
     private bool IsWritten(CutChain chain) => _archivedCut is { HasSnapshot: true } archived && !chain.IsBetterThan(archived.Chain);
 

@@ -155,8 +155,8 @@ internal sealed partial class Archiver : IStoreService
 
         var readingCut = await TryAsync(ReadCutAsync, cancellationToken).ConfigureAwait(false);
 
-        // The next connection is needed for the rest of the snapshot. The store could not take the entries after it anyway.
-        var isSnapshotCutOff = readingCut is { Problem: ArchiveProblem.Unreachable } && !HasLookedSinceConnecting;
+        // The next connection is needed for the rest of the snapshot. The store could hardly take the entries after it anyway.
+        var isSnapshotCutOff = readingCut is { Problem: ArchiveProblem.Unreachable } && LacksCovered();
         var reading = isSnapshotCutOff ? null : await TryAsync(ReadAsync, cancellationToken).ConfigureAwait(false);
         _isRead = readingCut is null && reading is null;
 
