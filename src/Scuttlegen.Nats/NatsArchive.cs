@@ -35,6 +35,10 @@ internal sealed partial class NatsArchive : IArchive
     // search that began again after each lost connection might never end.
     private readonly ConcurrentDictionary<(Source Feed, ulong First), ArchiveEntryInfo> _searchSteps = [];
 
+    // The last range of positions in which a reading has met only other messages, such as the parts of a snapshot. The store continues
+    // after its last entry, so without this it would download them again on each connection.
+    private (ulong First, ulong Last) _withoutEntries;
+
     // What the stream allowed at the last look.
     private bool _keepsHistory;
     private int _maxFrameBytes, _formerFrameBytes;
@@ -74,7 +78,7 @@ internal sealed partial class NatsArchive : IArchive
             var news = hasSecondStream ? null : await ReadNewEndsAsync(stream, after, cancel).ConfigureAwait(false);
             var ends = news ?? await ReadEndsAsync(stream, cancel).ConfigureAwait(false);
             if (news is null) _cut = await ReadCutAsync(jetStream, ends, cancel).ConfigureAwait(false);
-            if (news is null) _searchSteps.Clear();
+            if (news is null) ForgetPositions();
             if (_download?.IsAbandonedAfterLook() == true) _download = null;
             _lastLook = new LastLook(stream.Info);
             var position = ends.Select(static end => end.Position).Append(stream.Info.State.LastSeq).Max();
@@ -115,6 +119,8 @@ internal sealed partial class NatsArchive : IArchive
     public async IAsyncEnumerable<ArchiveEntry> ReadAsync(
         ulong first, [EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
+        var afterEntry = first;
+        if (first >= _withoutEntries.First && first <= _withoutEntries.Last) first = _withoutEntries.Last + 1;
         var reader = await AskAsync("read", async (session, jetStream, cancel) =>
         {
             var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
@@ -131,7 +137,14 @@ internal sealed partial class NatsArchive : IArchive
             if (next.IsCompletedSuccessfully) next = FetchAsync();
             foreach (var message in part)
             {
-                if (_subjects.Read(message) is { } end) yield return new ArchiveEntry(end, message.Data);
+                if (_subjects.Read(message) is not { } end)
+                {
+                    _withoutEntries = (afterEntry, message.Position);
+                    continue;
+                }
+
+                afterEntry = message.Position + 1;
+                yield return new ArchiveEntry(end, message.Data);
             }
         }
 
@@ -170,6 +183,13 @@ internal sealed partial class NatsArchive : IArchive
         RemoveAsync(positions, overwrites: !_options.FastCompaction, cancellationToken);
 
     public ValueTask DisposeAsync() => default;
+
+    /// <summary>Call this if the stream may have lost messages, and given their positions to others.</summary>
+    private void ForgetPositions()
+    {
+        _searchSteps.Clear();
+        _withoutEntries = default;
+    }
 
     /// <summary>One step of a search: the first entry of a feed from a position on.</summary>
     private async ValueTask<ArchiveEntryInfo?> FindNextAsync(INatsJSStream stream, Source feed, ulong first, CancellationToken cancel)

@@ -27,6 +27,30 @@ public sealed class ArchivePoorLinkTests
         await CarryAsync(server, link, seed, LogBytes, new NatsArchiveOptions());
     }
 
+    [Fact]
+    public async Task A_reading_passes_the_parts_of_a_snapshot_between_two_entries()
+    {
+        await using var server = await Archives.StartAsync();
+        await using var writer = await Archives.Client.ConnectAsync(server);
+        Assert.True(await writer.Archive.WriteCutAsync(new byte[1], new byte[LogBytes], new Dictionary<Source, ulong>(), Cancel));
+        await writer.Archive.AppendAsync(new(new(new Source(PeerId.NewRandom(), 1), 1, 1, 0, 0), new byte[1]), Cancel);
+        using var link = new PoorLink(server, static () => LeastBytes);
+        await using var reader = await Archives.Client.ConnectAsync(link.Url);
+
+        await NatsServer.UntilAsync(async () =>
+        {
+            Assert.InRange(link.Connections, 0, MostConnections);
+            try
+            {
+                return await reader.Archive.ReadAsync(1, Cancel).AnyAsync(Cancel);
+            }
+            catch (ArchiveException)
+            {
+                return false;
+            }
+        });
+    }
+
     /// <summary>The link is 20 times as fast as one of 50 kbit/s, and the timeout is a twentieth of its default.</summary>
     [Theory]
     [InlineData(1)]

@@ -142,11 +142,18 @@ internal static class Archives
     {
         public IArchive Archive { get; } = transport.OpenArchive(Store)!;
 
-        public static async Task<Client> ConnectAsync(NatsServer server, NatsArchiveOptions? options = null)
+        public static Task<Client> ConnectAsync(NatsServer server, NatsArchiveOptions? options = null) => ConnectAsync(server.Url, options);
+
+        public static async Task<Client> ConnectAsync(string url, NatsArchiveOptions? options = null)
         {
             var cancel = TestContext.Current.CancellationToken;
-            var transport = new NatsTransport(
-                new NatsTransportOptions { Url = server.Url, Archive = (options ?? new()) with { Timeout = Patience } });
+            var transport = new NatsTransport(new NatsTransportOptions
+            {
+                Url = url,
+                Archive = (options ?? new()) with { Timeout = Patience },
+                ReconnectDelayMin = TimeSpan.FromMilliseconds(20),
+                ReconnectDelayMax = TimeSpan.FromMilliseconds(100),
+            });
             var client = new Client(transport, await transport.JoinAsync(Store, new Source(PeerId.NewRandom(), 1), new Probe(), cancel));
             await client.Archive.LookAsync(0, cancel);
             return client;
