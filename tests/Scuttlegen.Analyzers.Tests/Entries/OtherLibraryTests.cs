@@ -162,10 +162,12 @@ public sealed class OtherLibraryTests
             "Apply method 'Order.Apply(Paid)', like 'Order.Apply(Placed)',", found.GetMessage(null), StringComparison.Ordinal);
     }
 
+#if OLDEST_ROSLYN
     [Fact]
     public void All_syntax_of_the_oldest_compiler_is_known_and_no_other() => Assert.All(
         Enumerable.Range((int)SyntaxKind.IdentifierName, 1000),
         static kind => Assert.Equal(Enum.IsDefined((SyntaxKind)kind), KnownSyntax.Contains(kind)));
+#endif
 
     [Fact]
     public async Task Beside_the_runtime_they_are_checked_only_with_the_package()
