@@ -43,7 +43,8 @@ internal sealed class CrdtInitializers(Compilation compilation, CancellationToke
     {
         null or IInvalidOperation or IDefaultValueOperation or ILiteralOperation or IParameterReferenceOperation => true,
         ISymbolInitializerOperation or IConversionOperation or IArgumentOperation or IBlockOperation or IReturnOperation
-            or ICollectionExpressionOperation or IObjectCreationOperation => value.ChildOperations.All(part => IsEmpty(part, aliases)),
+            or IObjectCreationOperation => value.ChildOperations.All(part => IsEmpty(part, aliases)),
+        ICollectionExpressionOperation collection => collection.Elements.All(element => IsEmpty(element, aliases)),
         IMemberReferenceOperation { Instance: null, Member.Name: "Empty" } => true,
         IMemberReferenceOperation { Instance: null, Member: var alias } when aliases < MaxAliases =>
             FirstValues.CodeOf(alias, _bodies, cancellation).Any(code => IsEmpty(code, aliases + 1)),

@@ -51,7 +51,9 @@ internal sealed class ObjectSources(ITypeSymbol type, CopyPlan plan, Compilation
         IObjectCreationOperation or IWithOperation when value.Type!.DeclaringSyntaxReferences.Length > 0 => New,
         IConditionalOperation choice => Of(choice.WhenTrue).Concat(Of(choice.WhenFalse)),
         ISwitchExpressionOperation choice => choice.Arms.SelectMany(arm => Of(arm.Value)),
-        IObjectCreationOperation or IArrayCreationOperation or ICollectionExpressionOperation or ICoalesceOperation => PartsOf(value),
+        IObjectCreationOperation or IArrayCreationOperation or ICoalesceOperation => PartsOf(value),
+        // In newer compilers, the children also include a placeholder for the argument of the collection's builder.
+        ICollectionExpressionOperation collection => collection.Elements.SelectMany(Of),
         ISimpleAssignmentOperation assignment => Of(assignment.Target is ILocalReferenceOperation local ? local : assignment.Value),
         IArrayElementReferenceOperation or IImplicitIndexerReferenceOperation => Of(value.ChildOperations.First()),
         ILocalReferenceOperation { Local: var local } => OfLocal(local, value).Select(source => source with { Local = local }),
