@@ -9,7 +9,7 @@ namespace Scuttlegen.Analyzers.Effects;
 /// <param name="Advice">What to do instead; empty: the rule knows.</param>
 /// <param name="WholeType">The entry condemns the member's type, not just the member.</param>
 /// <param name="IsAdded">Whether Scuttlegen 0.5.0 took the member as pure.</param>
-internal readonly record struct Verdict(EffectCategory Category, string Advice, bool WholeType, bool IsAdded = false);
+internal readonly record struct Verdict(EffectCategory Category, Advice Advice, bool WholeType, bool IsAdded = false);
 
 /// <summary>
 /// The curated knowledge about members whose source is not in the compilation: <c>Apis.txt</c>, whose head explains the format. The most
@@ -165,12 +165,13 @@ internal sealed class ApiTable
         var category = EffectCategory.Pure;
         if (flow is null && (!Enum.TryParse(columns[0], out category) || category is >= EffectCategory.UnorderedEnumeration or EffectCategory.LocalSlice))
             throw new FormatException($"'{columns[0]}' is not a known word: use Pure, a reason such as Clock, Culture or InputOutput, or a flow such as Mutates");
-        return new Entry(category, flow, isPrefix ? id.Substring(0, id.Length - 1) : id, isPrefix, columns.Length == 3 ? columns[2].Trim() : "");
+        var advice = Advice.Parse(columns.Length == 3 ? columns[2].Trim() : "");
+        return new Entry(category, flow, isPrefix ? id.Substring(0, id.Length - 1) : id, isPrefix, advice);
     }
 
     /// <summary>One line of <c>Apis.txt</c>.</summary>
     /// <param name="Flow">Set where the line's word is a flow, not a judgement.</param>
-    internal sealed record Entry(EffectCategory Category, ApiFlow? Flow, string Id, bool IsPrefix, string Advice, bool IsAdded = false);
+    internal sealed record Entry(EffectCategory Category, ApiFlow? Flow, string Id, bool IsPrefix, Advice Advice, bool IsAdded = false);
 
     private sealed class Index
     {

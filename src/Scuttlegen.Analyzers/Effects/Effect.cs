@@ -14,7 +14,7 @@ namespace Scuttlegen.Analyzers.Effects;
 /// <param name="name">How people call it; by default, the member's name.</param>
 /// <param name="isDoubtful">Whether nothing shows that peers differ: only a proof that they do not is missing.</param>
 internal sealed class Effect(
-    EffectCategory category, ISymbol api, ISymbol group, string advice, SyntaxNode sink, string? name = null, bool isDoubtful = false)
+    EffectCategory category, ISymbol api, ISymbol group, Advice advice, SyntaxNode sink, string? name = null, bool isDoubtful = false)
 {
     public EffectCategory Category { get; } = category;
 
@@ -36,6 +36,9 @@ internal sealed class Effect(
     /// </summary>
     public bool IsImplicit { get; init; }
 
+    /// <summary>Whether the sink is unverified because its syntax is newer than the analyzers.</summary>
+    public bool IsNewerSyntax { get; init; }
+
     /// <summary>The last name of <see cref="Path"/>: the member that has the effect itself.</summary>
     public string LastName => Path.Split('→').Last().Trim();
 
@@ -44,7 +47,7 @@ internal sealed class Effect(
 
     public ISymbol Group { get; } = group;
 
-    public string Advice { get; } = advice;
+    public Advice Advice { get; } = advice;
 
     public SyntaxNode Sink { get; } = sink;
 

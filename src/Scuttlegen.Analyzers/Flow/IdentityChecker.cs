@@ -89,7 +89,7 @@ internal sealed class IdentityChecker(MemberRun run, SummaryBuilder output)
             NoteIdentity(binary, binary.LeftOperand.Type);
     }
 
-    public void NoteIdentity(IOperation comparison, ISymbol api, string advice = "") =>
+    public void NoteIdentity(IOperation comparison, ISymbol api, Advice advice = default) =>
         NoteIdentity(new IdentityQuestion(comparison), comparison.Syntax,
             output.TraceTo(EffectCategory.Identity, api, comparison.Syntax, null, advice));
 

@@ -47,7 +47,7 @@ internal sealed class SummaryBuilder(MemberRun run)
     }
 
     public void Report(
-        EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest = null, string advice = "", SyntaxNode? inner = null,
+        EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest = null, Advice advice = default, SyntaxNode? inner = null,
         bool isDoubtful = false, string? target = null, SyntaxNode? madeInHelper = null, bool isUncertain = false, bool isAdded = false,
         bool isImplicit = false)
     {
@@ -61,7 +61,7 @@ internal sealed class SummaryBuilder(MemberRun run)
 
     public void ReportIf(
         Node root, EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest, bool commutes = false, bool isDoubtful = false,
-        bool isAdded = false, bool isImplicit = false, string advice = "")
+        bool isAdded = false, bool isImplicit = false, Advice advice = default)
     {
         // Context, update and the like are the runtime's own, and change as it wants.
         if (root.Symbol is IParameterSymbol { Type: { } type } && FlowTypes.IsRuntimeContext(type))
@@ -76,7 +76,7 @@ internal sealed class SummaryBuilder(MemberRun run)
     }
 
     public Trace TraceTo(
-        EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest, string advice, SyntaxNode? madeInHelper = null,
+        EffectCategory category, ISymbol api, SyntaxNode site, Trace? rest, Advice advice, SyntaxNode? madeInHelper = null,
         bool isImplicit = false)
     {
         run.Budget.Spend(16);

@@ -61,12 +61,19 @@ internal static class ComparerEffects
         ? Unfrozen(((IInvocationOperation)inner!).Arguments[0].Value) : inner;
 
     // StringComparer compares text only.
-    private static string AdviceFor(ITypeSymbol compared, ISymbol api) =>
+    private static Advice AdviceFor(ITypeSymbol compared, ISymbol api) =>
         !ComparerOverloads.CanTakeComparer(api) ? "compare the texts with string.CompareOrdinal"
         : compared is ITypeParameterSymbol or { SpecialType: SpecialType.System_String } ? Ordinal
         : compared is { SpecialType: SpecialType.System_Object } or { Name: "IComparable" }
             ? "compare strings with string.CompareOrdinal first"
-        : $"pass SortOrder<{compared.ToDisplayString(SymbolDisplayFormat.CSharpShortErrorMessageFormat)}>.Instance";
+        : AdviseSortOrder(compared);
+
+    private static Advice AdviseSortOrder(ITypeSymbol compared) =>
+        new($"pass SortOrder<{compared.ToDisplayString(SymbolDisplayFormat.CSharpShortErrorMessageFormat)}>.Instance")
+        {
+            NeedsRuntime = true,
+            WithoutRuntime = "pass a comparer that compares text ordinally",
+        };
 
     /// <summary>What the operation puts in order by the default comparer of its type.</summary>
     public static (ITypeSymbol? Compared, ISymbol? Api) ComparedBy(IOperation operation)

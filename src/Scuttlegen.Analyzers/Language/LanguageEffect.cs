@@ -10,7 +10,7 @@ namespace Scuttlegen.Analyzers.Language;
 /// <param name="Advice">What to do instead, or empty for the rule's own.</param>
 /// <param name="If">Set where it is one only if what stands for the type parameter is a type of the kind.</param>
 internal readonly record struct LanguageEffect(
-    EffectCategory Category, ISymbol Api, string? Name = null, string Advice = "", TypeCondition? If = null)
+    EffectCategory Category, ISymbol Api, string? Name = null, Advice Advice = default, TypeCondition? If = null)
 {
     /// <inheritdoc cref="Trace.IsAdded"/>
     public bool IsAdded { get; init; }

@@ -8,7 +8,7 @@ namespace Scuttlegen.Analyzers.Language;
 /// <summary>Finds the constructs of a C# that is newer than the analyzers. The compiler may add any code for them.</summary>
 internal static class NewerSyntax
 {
-    public const string Advice = "use the syntax of C# 14 here, or a newer version of the analyzers";
+    private const string Advice = "use the syntax of C# 14 here, or a newer version of the analyzers";
 
     public static IEnumerable<Effect> In(IOperation root, ISymbol member)
     {
@@ -22,7 +22,7 @@ internal static class NewerSyntax
             from use in syntax.Concat(operations!)
             where use.Name is not null
             group use.Node by use.Name into same
-            select new Effect(EffectCategory.UnverifiedCall, member, member, Advice, same.First(), same.Key);
+            select new Effect(EffectCategory.UnverifiedCall, member, member, Advice, same.First(), same.Key) { IsNewerSyntax = true };
     }
 
     private static string? NameIfNewer(IOperation operation) => operation switch

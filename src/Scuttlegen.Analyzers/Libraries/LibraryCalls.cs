@@ -139,7 +139,7 @@ internal sealed class LibraryCalls
         && LibraryOf(type, cancellation) is not null;
 
     /// <summary>Empty where the general advice of the rule applies.</summary>
-    private static string AdviceFor(Chain chain, bool isInvariant) => chain.Category switch
+    private static Advice AdviceFor(Chain chain, bool isInvariant) => chain.Category switch
     {
         EffectCategory.Culture when isInvariant => "it does not use the given culture there, so call it before Dispatch",
         EffectCategory.Culture => "pass CultureInfo.InvariantCulture if an overload takes a culture, or call it before Dispatch",
@@ -147,7 +147,7 @@ internal sealed class LibraryCalls
         _ => "",
     };
 
-    private static string AdviceForDraw(string id) =>
+    private static Advice AdviceForDraw(string id) =>
         ApiTable.Instance.EntryFor(id, isFlow: false) is { Category: EffectCategory.Randomness } entry ? entry.Advice : "";
 
     private static bool IsInvariantCulture(IOperation value) =>

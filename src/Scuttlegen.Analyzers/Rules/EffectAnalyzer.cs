@@ -15,14 +15,16 @@ public sealed class EffectAnalyzer : DiagnosticAnalyzer
 {
     private static readonly ImmutableArray<EffectRule> Rules =
     [
-        new(DeterminismDescriptors.ClockRead, EffectCategory.Clock, "context.Timestamp"),
-        new(DeterminismDescriptors.Randomness, EffectCategory.Randomness, "context[\"name\"].NextBytes"),
+        new(DeterminismDescriptors.ClockRead, EffectCategory.Clock, Advice.OfTime()),
+        new(DeterminismDescriptors.Randomness, EffectCategory.Randomness, Advice.OfContext("[\"name\"].NextBytes")),
         new(
             DeterminismDescriptors.InputOutput, EffectCategory.InputOutput,
-            "do it before Dispatch and carry the result in the action, or after it in Subscribe"),
-        new(DeterminismDescriptors.TimeZoneRead, EffectCategory.TimeZone, "keep times in UTC and convert them where you show them"),
+            new("do it before Dispatch and carry the result in the action, or after it in Subscribe") { NeedsRuntime = true }),
+        new LocaleRule(
+            DeterminismDescriptors.TimeZoneRead, EffectCategory.TimeZone, "keep times in UTC and convert them where you show them",
+            "time zone"),
         new(DeterminismDescriptors.EnvironmentRead, EffectCategory.Environment, "read it before Dispatch and carry it in the action"),
-        new(DeterminismDescriptors.CultureSensitive, EffectCategory.Culture, "pass CultureInfo.InvariantCulture"),
+        new LocaleRule(DeterminismDescriptors.CultureSensitive, EffectCategory.Culture, "pass CultureInfo.InvariantCulture", "culture"),
         new(
             DeterminismDescriptors.HashCode, EffectCategory.HashCode,
             "hash the data with a fixed algorithm, such as SHA256.HashData or XxHash64"),

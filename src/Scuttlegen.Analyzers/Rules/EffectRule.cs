@@ -10,7 +10,7 @@ namespace Scuttlegen.Analyzers.Rules;
 /// A rule about one category of effect: what it says, the category and general advice. The message takes entry points, API, path and
 /// advice. <see cref="EffectAnalyzer"/> lists and runs them all.
 /// </summary>
-internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory category, string advice)
+internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory category, Advice advice)
 {
     /// <summary>Set on diagnostics whose sink is in the entry point itself: only those can be fixed in place.</summary>
     public const string DirectProperty = "Direct";
@@ -23,11 +23,7 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
 
     public DiagnosticDescriptor SupportedDiagnostic { get; } = descriptor;
 
-    /// <summary>
-    /// The same rule where nothing shows that peers differ. It is a suggestion, unless the project sets a severity for the rule.
-    /// </summary>
-    private readonly DiagnosticDescriptor _doubtful =
-        Variant(descriptor, static message => $"{message} (it may be harmless: nothing shows that peers differ)", DiagnosticSeverity.Info);
+    private readonly DiagnosticDescriptor _doubtful = Doubtful(descriptor);
 
     public EffectCategory Category { get; } = category;
 
@@ -66,20 +62,16 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
             rule = Variant(DeterminismDescriptors.ImplicitEffect, _ => message, rule.DefaultSeverity);
         }
 
-        if (LoadsSystemData(found.Finding.Effect))
-            rule = Variant(rule, static text => text.Replace("the machine's", "the operating system's data for a"), rule.DefaultSeverity);
         if (found.Kind.OnlyWarns && rule.DefaultSeverity == DiagnosticSeverity.Error)
             rule = Variant(rule, static message => message, DiagnosticSeverity.Warning);
         return found.Kind.IsForeign ? Variant(rule, ForeignWording.OfMessage, rule.DefaultSeverity, ForeignWording.HelpLink) : rule;
     }
 
-    /// <summary>Whether the code names its culture or time zone, so that the one which the machine is set to does not matter.</summary>
-    private static bool LoadsSystemData(Effect effect) => effect.LastName
-        is "new CultureInfo" or "new RegionInfo" or "CultureInfo.GetCultureInfo" or "CultureInfo.CreateSpecificCulture"
-        or "CultureInfo.GetCultureInfoByIetfLanguageTag" or "CultureInfo.GetCultures" or "CompareInfo.GetCompareInfo"
-        or "TimeZoneInfo.FindSystemTimeZoneById" or "TimeZoneInfo.TryFindSystemTimeZoneById" or "TimeZoneInfo.GetSystemTimeZones"
-        or "TimeZoneInfo.ConvertTimeBySystemTimeZoneId" or "TimeZoneInfo.TryConvertIanaIdToWindowsId"
-        or "TimeZoneInfo.TryConvertWindowsIdToIanaId";
+    /// <summary>
+    /// The same rule where nothing shows that peers differ. It is a suggestion, unless the project sets a severity for the rule.
+    /// </summary>
+    private protected static DiagnosticDescriptor Doubtful(DiagnosticDescriptor rule) =>
+        Variant(rule, static message => $"{message} (it may be harmless: nothing shows that peers differ)", DiagnosticSeverity.Info);
 
     /// <summary>The variant of the rule that says how certain the effect is.</summary>
     private protected virtual DiagnosticDescriptor DescriptorOf(Trace trace) => trace.IsDoubtful ? _doubtful : SupportedDiagnostic;
@@ -149,21 +141,21 @@ internal class EffectRule(DiagnosticDescriptor descriptor, EffectCategory catego
     private protected virtual string NameOf(Trace trace) => trace.Target ?? trace.Effect.Name;
 
     /// <summary>The way out of an effect of which the table names none.</summary>
-    private protected virtual string AdviceFor(Trace trace) => advice;
+    private protected virtual Advice AdviceFor(Trace trace) => advice;
 
     private ImmutableDictionary<string, string?> PropertiesOf(EntryFinding first, IEnumerable<EntryFinding> all) =>
         first.Finding.Effect.IsImplicit ? AddedEffects.Mark(all).Add(RuleProperty, SupportedDiagnostic.Id) : AddedEffects.Mark(all);
 
     private string InsteadOf(EntryFinding found, string whence)
     {
-        var instead = found.Finding.Effect.Advice.Length == 0 ? AdviceFor(found.Finding.Trace) : found.Finding.Effect.Advice;
+        var instead = found.Finding.Effect.Advice.Text is null ? AdviceFor(found.Finding.Trace) : found.Finding.Effect.Advice;
         if (found.Kind.IsForeign)
             return ForeignWording.OfAdvice(instead, found.Kind);
-        if (!instead.StartsWith("context", StringComparison.Ordinal))
-            return instead;
+        if (!instead.UsesContext)
+            return instead.Text!;
         // A verifier has no context; the update says when it was made, and everything else has to come in the action.
-        return found.Kind == EntryKind.Verifier && instead.StartsWith("context.Timestamp", StringComparison.Ordinal)
-            ? $"use 'update{instead["context".Length..]}'{whence}"
-            : found.Kind.Instead ?? $"use '{instead}'{whence}";
+        return found.Kind == EntryKind.Verifier && instead.OnUpdate is { } ofUpdate
+            ? $"use '{ofUpdate}'{whence}"
+            : found.Kind.Instead ?? $"use '{instead.Text}'{whence}";
     }
 }

@@ -1,3 +1,4 @@
+using Scuttlegen.Analyzers.Effects;
 using Scuttlegen.Analyzers.Entries;
 
 namespace Scuttlegen.Analyzers.Rules;
@@ -24,14 +25,12 @@ internal static class ForeignWording
     public static string OfMessage(string message) =>
         Phrases.Aggregate(message, static (text, phrase) => text.Replace(phrase.Own, phrase.Foreign));
 
-    public static string OfAdvice(string advice, EntryKind kind)
+    public static string OfAdvice(Advice advice, EntryKind kind)
     {
-        if (advice.Contains("context.") || advice.Contains("context[") || advice.Contains("Subscribe"))
-            return kind.Instead!;
-        if (advice.Contains("SortOrder<"))
-            return "pass a comparer that compares text ordinally";
+        if (advice.NeedsRuntime)
+            return advice.WithoutRuntime ?? kind.Instead!;
 
-        var reworded = OfMessage(advice);
+        var reworded = OfMessage(advice.Text!);
         return kind.Instead == EntryKind.ApplyMethod.Instead
             ? reworded.Replace("before Dispatch", "where the event is created").Replace("the action", "the event")
             : reworded;

@@ -20,7 +20,7 @@ internal sealed class IdentityRule() : EffectRule(Descriptor, EffectCategory.Ide
     private protected override string NameOf(Trace trace) =>
         $"{(IsOfMemory(trace) ? "depends on the garbage collector" : "compares references")} with '{trace.Effect.Name}'";
 
-    private protected override string AdviceFor(Trace trace) =>
+    private protected override Advice AdviceFor(Trace trace) =>
         IsOfMemory(trace) ? "decide by what the state and the action hold" : base.AdviceFor(trace);
 
     /// <summary>The table condemns a whole type where that is about memory. Everything else compares.</summary>

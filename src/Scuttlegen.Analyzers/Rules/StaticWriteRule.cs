@@ -7,10 +7,12 @@ namespace Scuttlegen.Analyzers.Rules;
 /// <summary>SCUT2003: reducers must not write static state.</summary>
 internal sealed class StaticWriteRule() : EffectRule(Descriptor, EffectCategory.StaticWrite, "keep it in the state")
 {
+    private const string Written = "static state with '{1}' ({2}), which still has the new value in the next replay; {3}";
+
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.StaticWritten,
         "Reducer writes static state",
-        "{0} writes static state with '{1}' ({2}), which still has the new value in the next replay; {3}",
+        "{0} writes " + Written,
         RuleDescriptor.Purity,
         DiagnosticSeverity.Error,
         isEnabledByDefault: true,
@@ -19,15 +21,15 @@ internal sealed class StaticWriteRule() : EffectRule(Descriptor, EffectCategory.
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.StaticWritten));
 
     private static readonly DiagnosticDescriptor Uncertain =
-        Variant(Descriptor, static message => message.Replace(" writes ", " may write "), DiagnosticSeverity.Warning);
+        Variant(Descriptor, static _ => "{0} may write " + Written, DiagnosticSeverity.Warning);
 
     /// <summary>An error stops the build, so only a certain write is one.</summary>
     private protected override DiagnosticDescriptor DescriptorOf(Trace trace) =>
         trace is { IsUncertain: true, IsDoubtful: false } ? Uncertain : base.DescriptorOf(trace);
 
     /// <summary>A library's method that returns nothing is taken to change its object, unless the project says otherwise.</summary>
-    private protected override string AdviceFor(Trace trace) =>
+    private protected override Advice AdviceFor(Trace trace) =>
         trace.Effect is { Api: { IsStatic: true, ContainingAssembly: var owner }, Sink: InvocationExpressionSyntax } && !SymbolEqualityComparer.Default.Equals(owner, trace.CauseMember.ContainingAssembly)
-            ? $"{base.AdviceFor(trace)}, or, if the call changes nothing, say so with 'Reads' in {AllowList.FileName}"
+            ? $"{base.AdviceFor(trace).Text}, or, if the call changes nothing, say so with 'Reads' in {AllowList.FileName}"
             : base.AdviceFor(trace);
 }

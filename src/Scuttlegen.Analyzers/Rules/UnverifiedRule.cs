@@ -1,6 +1,5 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Analyzers.Effects;
-using Scuttlegen.Analyzers.Language;
 
 namespace Scuttlegen.Analyzers.Rules;
 
@@ -25,5 +24,5 @@ internal sealed class UnverifiedRule() : EffectRule(
         DiagnosticSeverity.Warning);
 
     private protected override DiagnosticDescriptor DescriptorOf(Trace trace) =>
-        trace is { IsDoubtful: false, Effect.Advice: NewerSyntax.Advice } ? OfSyntax : base.DescriptorOf(trace);
+        trace is { IsDoubtful: false, Effect.IsNewerSyntax: true } ? OfSyntax : base.DescriptorOf(trace);
 }

@@ -77,7 +77,7 @@ public sealed class BudgetTests
             static entry => entry.Symbol.Name, entry => engine.FindingsIn(new(entry, Entries.EntryKind.Reducer), cancellation));
 
         Assert.Equal([EffectCategory.Unfinished, EffectCategory.Clock], found["Large"].Select(static one => one.Effect.Category));
-        Assert.Contains("clocks and other calls beyond", found["Large"][0].Effect.Advice);
+        Assert.Contains("clocks and other calls beyond", found["Large"][0].Effect.Advice.Text);
         Assert.Equal(EffectCategory.Environment, Assert.Single(found["Small"]).Effect.Category);
         Assert.InRange(engine.MembersRead, Horizon.MaxMembers, Horizon.MaxMembers + 20);
     }
