@@ -33,10 +33,54 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
             return;
         foreach (var id in frame.Body.Operations.Select(operation => IdIn(operation, reducer.ReturnType)).OfType<IOperation>())
         {
-            if (CounterOf(id, frame, reading, []) is { } counter && FindActionWith(id.Type, frame, reading) is { } action)
+            if (CounterOf(id, "Id", frame, reading, []) is { } counter && FindActionWith(id.Type, frame, reading) is { } action)
                 reading.Report(Variables.Resolve(id), frame, counter, action.Name);
         }
+
+        foreach (var member in frame.Body.Operations.Select(ItemMember.SetBy).OfType<ItemMember>())
+            CheckOtherMember(member, frame, reading);
     }
+
+    /// <summary>A member such as <c>Number</c> serves as an id if another action carries a member of its name and type.</summary>
+    private static void CheckOtherMember(ItemMember member, Frame frame, Reading reading)
+    {
+        var state = frame.Entry.Method.ReturnType;
+        if (IsId(member.Member, state) || IsSize(member.Name) || !MayBeCounted(member.Value.Type))
+            return;
+        if (CounterOf(member.Value, member.Name, frame, reading, []) is not { } counter || !member.IsOfItemIn(state))
+            return;
+
+        // A copy of an item changes that item, as 'line with { Quantity = line.Quantity + 1 }' does. It numbers no new one.
+        if (member.Original is { } original && reading.RootsOf(original, frame).HasFlag(Roots.State))
+            return;
+        if (!frame.Pass.Includes(9))
+            return;
+        if (OtherActions(frame, reading).FirstOrDefault(other => RefersBy(other, member, frame, reading)) is { } action)
+            reading.Report(Variables.Resolve(member.Value), frame, counter, action.Name);
+    }
+
+    private static bool IsSize(string name) =>
+        name.EndsWith("Count", StringComparison.Ordinal) || name.EndsWith("Length", StringComparison.Ordinal);
+
+    private static bool MayBeCounted(ITypeSymbol? type) =>
+        type is { SpecialType: SpecialType.System_String } or { IsValueType: true } or { IsRecord: true };
+
+    // An action refers to a Ticket by 'Number' or by 'TicketNumber'.
+    private static bool RefersBy(ITypeSymbol action, ItemMember member, Frame frame, Reading reading) => ItemMember.DataOf(action)
+        .Where(carried => carried.Name.Equals(member.Name, StringComparison.OrdinalIgnoreCase)
+            || carried.Name.Equals(member.Owner.Name + member.Name, StringComparison.OrdinalIgnoreCase))
+        .Where(carried => FirstState.TypeOf(carried) is { } type && Carries(type, member.Value.Type))
+        .Any(carried => !IsStoredIn(member, carried, frame, reading));
+
+    /// <summary>Whether the action's member is a new value for the item's, as in <c>Moved(Guid Id, int Position)</c>.</summary>
+    private static bool IsStoredIn(ItemMember member, ISymbol carried, Frame frame, Reading reading) => (
+        from entry in ReducersOfState(frame, reading).Select(reducer => reading.FrameOf(reducer, frame)).OfType<Frame>()
+        from inner in reading.FramesFrom(entry)
+        from write in inner.Body.Operations.Select(ItemMember.SetBy).OfType<ItemMember>()
+        where write.Name == member.Name && SymbolEqualityComparer.Default.Equals(write.Owner, member.Owner)
+        from part in write.Value.DescendantsAndSelf()
+        from source in reading.SourcesOf(part, inner).Select(static found => found.Operation).Append(part)
+        select (source as IMemberReferenceOperation)?.Member).Contains(carried, SymbolEqualityComparer.Default);
 
     /// <summary>The value that an operation uses as the id of an item, or as the key of a new entry.</summary>
     private static IOperation? IdIn(IOperation operation, ITypeSymbol state) => operation switch
@@ -57,18 +101,19 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
         && member.ContainingType.Name.IndexOf(member.Name.Substring(0, member.Name.Length - 2), StringComparison.OrdinalIgnoreCase) >= 0
         && !SymbolEqualityComparer.Default.Equals(member.ContainingType, state);
 
-    /// <summary>The name of the state's count, maximum or counter from which a value is computed.</summary>
-    private static string? CounterOf(IOperation value, Frame frame, Reading reading, HashSet<IOperation> seen)
+    /// <summary>The name of the state's count, maximum or counter from which a member named <paramref name="id"/> is computed.</summary>
+    private static string? CounterOf(IOperation value, string id, Frame frame, Reading reading, HashSet<IOperation> seen)
     {
         foreach (var (source, inner) in reading.SourcesOf(value, frame).Where(found => seen.Add(found.Operation)))
         {
             var counted = source is IBinaryOperation sum && IsSuccessor(sum) ? sum.LeftOperand : source;
             var name = NameOf(counted);
-            if (name is not null && (counted != source || IsCounter(counted, name)) && reading.RootsOf(counted, inner).HasFlag(Roots.State))
+            var counts = name is not null && (counted != source || IsCounter(counted, name, id));
+            if (counts && reading.RootsOf(counted, inner).HasFlag(Roots.State))
                 return name;
-            if (PartsOf(source).Select(part => CounterOf(part, inner, reading, seen)).OfType<string>().FirstOrDefault() is { } inPart)
+            if (PartsOf(source).Select(part => CounterOf(part, id, inner, reading, seen)).OfType<string>().FirstOrDefault() is { } inPart)
                 return inPart;
-            if (counted != source && IdBehind(counted, inner, reading) is { } last && frame.Pass.Includes(8))
+            if (counted != source && IdBehind(counted, id, inner, reading) is { } last && frame.Pass.Includes(id == "Id" ? 8 : 9))
                 return last;
         }
 
@@ -79,8 +124,8 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
         (value as IMemberReferenceOperation)?.Member.Name ?? (value as IInvocationOperation)?.TargetMethod.Name;
 
     // As in '(Items.LastOrDefault()?.Id ?? 0) + 1'.
-    private static string? IdBehind(IOperation value, Frame frame, Reading reading) => reading.SourcesOf(value, frame)
-        .Where(static source => NameOf(source.Operation)?.EndsWith("Id", StringComparison.Ordinal) == true)
+    private static string? IdBehind(IOperation value, string id, Frame frame, Reading reading) => reading.SourcesOf(value, frame)
+        .Where(source => NameOf(source.Operation)?.EndsWith(id, StringComparison.Ordinal) == true)
         .Where(source => reading.RootsOf(source.Operation, source.Frame).HasFlag(Roots.State))
         .Select(static source => NameOf(source.Operation))
         .FirstOrDefault();
@@ -88,7 +133,7 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
     private static bool IsSuccessor(IBinaryOperation sum) =>
         sum is { OperatorKind: BinaryOperatorKind.Add, RightOperand.ConstantValue.Value: 1 or 1L or 1U or 1UL };
 
-    private static bool IsCounter(IOperation value, string name) => name switch
+    private static bool IsCounter(IOperation value, string name, string id) => name switch
     {
         "Count" or "LongCount" => true,
         "Length" => value is not IMemberReferenceOperation { Instance.Type.SpecialType: SpecialType.System_String },
@@ -96,7 +141,7 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
         // A maximum that is used as it is refers to an item that exists.
         "Max" => value.Parent is not (IArgumentOperation or ISimpleAssignmentOperation),
         "Next" or "NextKey" or "NextNumber" or "Counter" or "IdCounter" => true,
-        _ => name.StartsWith("Next", StringComparison.Ordinal) && name.EndsWith("Id", StringComparison.OrdinalIgnoreCase),
+        _ => name.StartsWith("Next", StringComparison.Ordinal) && name.EndsWith(id, StringComparison.OrdinalIgnoreCase),
     };
 
     private static IEnumerable<IOperation> PartsOf(IOperation value) => value switch
@@ -109,12 +154,17 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
     };
 
     // A number that no other action can carry is only shown, and may change.
-    private static ITypeSymbol? FindActionWith(ITypeSymbol? id, Frame frame, Reading reading)
+    private static ITypeSymbol? FindActionWith(ITypeSymbol? id, Frame frame, Reading reading) =>
+        OtherActions(frame, reading).FirstOrDefault(action => MemberTypesOf(action).Any(member => Carries(member, id)));
+
+    private static IEnumerable<IMethodSymbol> ReducersOfState(Frame frame, Reading reading) => Reducers.In(reading.Compilation)
+        .Where(Reducers.IsForSharedUpdates)
+        .Where(other => SymbolEqualityComparer.Default.Equals(other.ReturnType, frame.Entry.Method.ReturnType));
+
+    private static IEnumerable<ITypeSymbol> OtherActions(Frame frame, Reading reading)
     {
         var reducer = frame.Entry.Method;
-        var reducers = Reducers.In(reading.Compilation)
-            .Where(Reducers.IsForSharedUpdates)
-            .Where(other => SymbolEqualityComparer.Default.Equals(other.ReturnType, reducer.ReturnType))
+        var reducers = ReducersOfState(frame, reading)
             .ToLookup(other => SymbolEqualityComparer.Default.Equals(other, reducer), static other => other.Parameters[1].Type);
 
         // A reducer of an interface also takes the other actions, but they can be told from this one only in an implementation.
@@ -122,7 +172,7 @@ internal sealed class CountedIdRule() : ReducerRule(Descriptor, needsCrdts: fals
         var implementations = wide.OfType<INamedTypeSymbol>().Where(static type => type.IsAbstract)
             .SelectMany(Dispatch.For(reading.Compilation).TypesBelow)
             .Where(type => !SymbolEqualityComparer.Default.Equals(type, frame.Action) && frame.Pass.Includes(8));
-        return reducers[false].Concat(implementations).FirstOrDefault(action => MemberTypesOf(action).Any(member => Carries(member, id)));
+        return reducers[false].Concat(implementations);
     }
 
     private static IEnumerable<ITypeSymbol> MemberTypesOf(ITypeSymbol action) => action.GetMembers()

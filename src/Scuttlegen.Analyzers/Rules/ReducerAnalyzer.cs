@@ -75,7 +75,9 @@ public sealed class ReducerAnalyzer : DiagnosticAnalyzer
             Visit(entry, root);
             if (pass.Skips == 0)
                 return;
-            pass = new Pass(pass.Release + 1);
+
+            // A later pass also searches further. A release that had no reason for its pass did not report what is found there.
+            pass = new Pass(pass.Next);
         }
 
         void Visit(Frame frame, VisitedFrame visited)

@@ -17,14 +17,19 @@ internal sealed class Pass(int release)
     /// <summary>How often a later release would have seen more. Only then is another pass needed.</summary>
     public int Skips => Volatile.Read(ref _skips);
 
+    /// <summary>The first release that would have seen more. It is exact only for a pass on one thread.</summary>
+    public int Next { get; private set; } = int.MaxValue;
+
     /// <summary>The factor for the limits of a search. One call through an interface can lead to hundreds of actions.</summary>
     public int Scale => release > Oldest ? 10 : 1;
 
     /// <summary>Whether this pass sees something that came with that release. Ask only once it is known to be there.</summary>
     public bool Includes(int since)
     {
-        if (since > release)
-            Interlocked.Increment(ref _skips);
-        return since <= release;
+        if (since <= release)
+            return true;
+        Interlocked.Increment(ref _skips);
+        Next = Math.Min(Next, since);
+        return false;
     }
 }

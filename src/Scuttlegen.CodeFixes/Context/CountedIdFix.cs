@@ -3,7 +3,10 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers;
+using Scuttlegen.Analyzers.State;
+using Scuttlegen.Analyzers.Usage;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -19,6 +22,8 @@ public sealed class CountedIdFix() : SinkFix(RuleIds.CountedId)
         if (model.GetSymbolInfo(id, cancellation).Symbol is IParameterSymbol || IsRepeated(id, method))
             yield break;
         if (model.GetTypeInfo(id, cancellation).ConvertedType is not { } type || PredictedIds.Exist(type, model.Compilation, cancellation))
+            yield break;
+        if (MayBePosition(id, method, model, cancellation))
             yield break;
         var route = new ContextRoute(model.Compilation, cancellation);
         if (CallFor(type.SpecialType) is not { } call || route.NameAt(id, model) is not { } context)
@@ -39,6 +44,18 @@ public sealed class CountedIdFix() : SinkFix(RuleIds.CountedId)
         SpecialType.System_String => "NewGuid().ToString()",
         _ => null,
     };
+
+    // A member such as 'Position' or 'Rank' probably orders the items, which a random value would not do.
+    private static bool MayBePosition(
+        ExpressionSyntax id, MethodDeclarationSyntax method, SemanticModel model, CancellationToken cancellation)
+    {
+        var members = model.GetOperation(method, cancellation).Descendants()
+            .Select(ItemMember.SetBy)
+            .OfType<ItemMember>()
+            .Where(member => Variables.Resolve(member.Value).Syntax == id)
+            .ToList();
+        return members.Count > 0 && !members.Exists(static member => PredictedIds.Covers(member.Name));
+    }
 
     // A second copy would get another random value. The counter's own 'NextId + 1' is no copy.
     private static bool IsRepeated(ExpressionSyntax id, MethodDeclarationSyntax method) => method.DescendantNodes()

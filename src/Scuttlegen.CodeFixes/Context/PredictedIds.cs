@@ -17,8 +17,10 @@ internal static class PredictedIds
             .Concat(SortKeys(compilation, cancellation))
             .Any(member => IsId(member, idType));
 
-    private static bool IsId(ISymbol member, ITypeSymbol idType) =>
-        IdSuffixes.Any(suffix => member.Name.EndsWith(suffix, StringComparison.OrdinalIgnoreCase))
+    /// <summary>Whether <see cref="Exist"/> looks at members of this name.</summary>
+    public static bool Covers(string name) => IdSuffixes.Any(suffix => name.EndsWith(suffix, StringComparison.OrdinalIgnoreCase));
+
+    private static bool IsId(ISymbol member, ITypeSymbol idType) => Covers(member.Name)
         && SymbolEqualityComparer.Default.Equals((member as IParameterSymbol)?.Type ?? FirstState.TypeOf(member), idType);
 
     private static IEnumerable<ISymbol> ConstantMembersOfActions(Compilation compilation, CancellationToken cancellation) =>
