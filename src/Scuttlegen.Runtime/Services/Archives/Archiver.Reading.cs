@@ -146,10 +146,28 @@ internal sealed partial class Archiver
         foreach (var (feed, position) in starts.OrderBy(static start => start.Position))
         {
             var isRecent = _readUpTo > 0 && position > _readUpTo;
-            if (isRecent || await ProbeAsync(feed, position, cancellationToken).ConfigureAwait(false)) return position;
+            if (isRecent || await _singleFeeds.ProbeAsync(feed, position, cancellationToken).ConfigureAwait(false)) return position;
             feeds.Remove(feed);
         }
 
         return null;
+    }
+
+    private async ValueTask ReadFeedAsync(ArchiveEntryInfo end, CancellationToken cancellationToken)
+    {
+        var reading = _store.Read(_ => Backlog.Plan(end, Now));
+        if (reading == FeedReading.None) return;
+        NoteIfUntaken(end, await _singleFeeds.ReadAsync(end, reading, cancellationToken).ConfigureAwait(false), reading);
+    }
+
+    private void NoteIfUntaken(ArchiveEntryInfo end, EntryOffer offer, FeedReading reading)
+    {
+        // The signal that follows each round of reading lets the status and the waits see this.
+        using var held = _store.Access.Gate.Enter();
+        if (!_store.Read(peer => peer.Lacks(end) && end.Source != peer.Self)) return;
+        var entry = offer.FindUntaken(end.Source) ?? new OfferedEntry(end, Bytes: 0);
+        var untaken = Backlog.Note(end, entry, reading, CoveredInArchive(end.Source), Now);
+        _reports.NoteUntaken(untaken);
+        SuspectGap(untaken);
     }
 }

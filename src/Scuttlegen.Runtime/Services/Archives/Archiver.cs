@@ -31,6 +31,7 @@ internal sealed partial class Archiver : IStoreService
     private readonly ArchiveReports _reports;
     private readonly ArchiveSearch _search;
     private readonly HiddenEntries _hidden;
+    private readonly SingleFeedReader _singleFeeds;
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _loop;
 
@@ -63,6 +64,7 @@ internal sealed partial class Archiver : IStoreService
         _reports = new ArchiveReports(store, logger);
         _search = new ArchiveSearch(archive, store);
         _hidden = new HiddenEntries(store, _search);
+        _singleFeeds = new SingleFeedReader(store, _search);
         _random = new Random(store.Options.Random?.Next() ?? RandomNumberGenerator.GetInt32(int.MaxValue));
         _startedAt = time.GetTimestamp();
         _cutToFinish = _store.Read(static peer => peer.Cut?.Chain);
