@@ -18,7 +18,7 @@ internal abstract class RefusedEditRule(DiagnosticDescriptor descriptor) : Reduc
         var ofActions = edits.GroupBy(static edit => edit.Frame.Action, SymbolEqualityComparer.Default);
         foreach (var (call, inner) in ofActions.Select(Enumerable.First))
         {
-            var refuser = AuthorityStores.StoresOf(frame.Method, reading.States)
+            var refuser = AuthorityStores.StoresOf(frame.Method, reading.States, frame.Pass)
                 .Where(static store => !AuthorityStores.Sets(store, "HasAuthority"))
                 .Select(store => FindRefuser(inner, store, reading))
                 .FirstOrDefault(static name => name is not null);

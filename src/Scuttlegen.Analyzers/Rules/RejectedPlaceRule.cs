@@ -29,7 +29,7 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
             return;
         if (FindReason(call, frame, reading) is not { } reason)
             return;
-        if (!CallsReject(frame, reading) && AuthorityStores.Run(frame.Entry.Method, reading.States))
+        if (!CallsReject(frame, reading) && AuthorityStores.Run(frame.Entry.Method, reading.States, frame.Pass))
             reading.Report(call, frame, call.TargetMethod, reason);
     }
 

@@ -36,6 +36,9 @@ internal sealed class NameGraph
     /// <summary>Whether the user may have put the attribute on the type or on one of its members.</summary>
     public bool MayUse(ITypeSymbol type, string attribute) => !IsListed(type) || UsersOf(attribute).Contains(type.Name);
 
+    /// <summary>Whether a using directive may give the attribute another name.</summary>
+    public bool HasAlias(string attribute) => _declarations.Exists(user => user.IsAlias && user.Mentions.Contains(attribute));
+
     private bool IsListed(ITypeSymbol type) =>
         type.CanBeReferencedByName && SymbolEqualityComparer.Default.Equals(type.ContainingAssembly, _assembly);
 

@@ -22,6 +22,7 @@ internal sealed class StateTypes
     private readonly UnsetMembers _unset;
     private readonly Lazy<HashSet<INamedTypeSymbol>> _stored;
     private readonly Lazy<HashSet<INamedTypeSymbol>> _all;
+    private readonly Lazy<List<INamedTypeSymbol>> _aliased;
 
     private StateTypes(Compilation compilation)
     {
@@ -30,7 +31,11 @@ internal sealed class StateTypes
         (_created, _unset) = (new CreatedTypes(compilation), new UnsetMembers(compilation));
         _stored = new(FindStored);
         _all = new(FindAll);
+        _aliased = new(FindAliasedStores);
     }
+
+    /// <summary>The stores that <see cref="FindStores"/> overlooks, because their attribute has an alias.</summary>
+    public IReadOnlyList<INamedTypeSymbol> AliasedStores => _aliased.Value;
 
     private NameGraph Names => NameGraph.For(_compilation);
 
@@ -108,6 +113,15 @@ internal sealed class StateTypes
             derived,
             member => !roots.Contains(member.ContainingType) || !_unset.IsNeverSet(member)
                 || carried.Value.Contains(member.ContainingType));
+    }
+
+    private List<INamedTypeSymbol> FindAliasedStores()
+    {
+        if (!Names.HasAlias(Attributes.Store))
+            return [];
+        var types = _compilation.GetSymbolsWithName(static _ => true, SymbolFilter.Type).OfType<INamedTypeSymbol>();
+        var stores = types.Where(static type => Attributes.Has(type, Attributes.Store));
+        return [.. stores.Except<INamedTypeSymbol>(FindStores(), SymbolEqualityComparer.Default)];
     }
 
     private static IEnumerable<BaseTypeDeclarationSyntax> DeclarationsIn(SyntaxTree tree) => tree.GetRoot()

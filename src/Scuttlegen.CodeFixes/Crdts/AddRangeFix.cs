@@ -22,7 +22,10 @@ public sealed class AddRangeFix() : SinkFix(RuleIds.DotCollision)
             yield break;
         if (sink.FirstAncestorOrSelf<StatementSyntax>() is not ExpressionStatementSyntax statement || LoopOf(statement) is not { } loop)
             yield break;
-        var element = add.Arguments[add.Arguments.Count - 1];
+
+        // A loop may convert each element to the type of its variable.
+        if (add.Arguments is not [.., var element] || !model.GetForEachStatementInfo(loop).ElementConversion.IsIdentity)
+            yield break;
         if (Observation.TakesObservation(add.Method) || !OnlyAdds(statement, element, loop, model))
             yield break;
 
@@ -64,7 +67,8 @@ public sealed class AddRangeFix() : SinkFix(RuleIds.DotCollision)
     private static IEnumerable<IdentifierNameSyntax> UsesOf(SyntaxToken variable, SyntaxNode code) =>
         code.DescendantNodesAndSelf().OfType<IdentifierNameSyntax>().Where(name => name.Identifier.ValueText == variable.ValueText);
 
-    private static string ElementsOf(ForEachStatementSyntax loop, ExpressionSyntax element) => element is IdentifierNameSyntax
-        ? loop.Expression.ToString()
-        : $"{loop.Expression.Operand()}.Select({loop.Identifier} => {element})";
+    private static string ElementsOf(ForEachStatementSyntax loop, ExpressionSyntax element) =>
+        element is IdentifierNameSyntax name && name.Identifier.ValueText == loop.Identifier.ValueText
+            ? loop.Expression.ToString()
+            : $"{loop.Expression.Operand()}.Select({loop.Identifier} => {element})";
 }

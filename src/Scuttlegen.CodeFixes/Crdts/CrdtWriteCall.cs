@@ -36,6 +36,6 @@ internal sealed record CrdtWriteCall(
 
     private static ExpressionSyntax? Written(IInvocationOperation call, string parameter) => call.Arguments
         .Where(argument => argument.ArgumentKind == ArgumentKind.Explicit && argument.Parameter?.Name == parameter)
-        .Select(static argument => (argument.Syntax as ArgumentSyntax)?.Expression)
+        .Select(static argument => argument.Written()?.Expression)
         .FirstOrDefault();
 }

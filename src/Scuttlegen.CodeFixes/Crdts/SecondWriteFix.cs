@@ -41,7 +41,7 @@ public sealed class SecondWriteFix() : SinkFix(RuleIds.SecondWrite)
         if (model.GetOperation(node, cancellation) is not IInvocationOperation call || !StampedWrite.TakesStamp(call.TargetMethod))
             return null;
         var stamp = call.Arguments.First(static argument => argument.Parameter?.Name == "stamp");
-        return new StampOrigin(model.Compilation, cancellation).IsContext(stamp.Value) ? stamp.Syntax as ArgumentSyntax : null;
+        return new StampOrigin(model.Compilation, cancellation).IsContext(stamp.Value) ? stamp.Written() : null;
     }
 
     private static ArgumentSyntax Replace(ArgumentSyntax stamp, string context) => stamp

@@ -1,6 +1,7 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -33,6 +34,10 @@ internal static class ArgumentLists
         argument = argument.WithLeadingTrivia(leading).WithTrailingTrivia(ending.Where(IsLayout));
         return list.WithArguments(SyntaxFactory.SeparatedList<ArgumentSyntax>(all.Replace(last, closed).Add(comma).Add(argument)));
     }
+
+    /// <summary>The argument as it is written. The operation's own syntax lies inside parentheses, or before a <c>!</c>.</summary>
+    public static ArgumentSyntax? Written(this IArgumentOperation argument) =>
+        argument.Syntax.AncestorsAndSelf().TakeWhile(node => node != argument.Parent?.Syntax).OfType<ArgumentSyntax>().FirstOrDefault();
 
     /// <summary>The call or creation with another argument list.</summary>
     public static ExpressionSyntax WithArguments(ExpressionSyntax call, Func<ArgumentListSyntax, ArgumentListSyntax> change) => call switch

@@ -6,7 +6,7 @@ namespace Scuttlegen.CodeFixes;
 
 /// <summary>
 /// The base of all code fixes. A fix cannot register an action itself, so each action has a <see cref="FixKind"/>, and each "Fix all"
-/// passes through <see cref="SafeFixAll"/>.
+/// passes through <see cref="SafeFixAll"/>. No action loses or breaks <see cref="UnseenText"/>.
 /// </summary>
 public abstract class FixProvider : CodeFixProvider
 {
@@ -30,9 +30,23 @@ public abstract class FixProvider : CodeFixProvider
         foreach (var diagnostic in context.Diagnostics)
         {
             var request = new FixRequest(context.TextDocument, diagnostic);
-            foreach (var proposal in await ProposeAsync(request, context.CancellationToken).ConfigureAwait(false))
+            foreach (var proposal in await ProposeCheckedAsync(request, context.CancellationToken).ConfigureAwait(false))
                 context.RegisterCodeFix(CodeAction.Create(proposal.Title, proposal.Apply, proposal.Key), diagnostic);
         }
+    }
+
+    /// <summary>The proposals that pass the checks of all fixes.</summary>
+    internal async Task<ImmutableArray<Proposal>> ProposeCheckedAsync(FixRequest request, CancellationToken cancellation)
+    {
+        var passed = ImmutableArray.CreateBuilder<Proposal>();
+        foreach (var proposal in await ProposeAsync(request, cancellation).ConfigureAwait(false))
+        {
+            var changed = await proposal.Apply(cancellation).ConfigureAwait(false);
+            if (await UnseenText.SurvivesAsync(request.Solution, changed, cancellation).ConfigureAwait(false))
+                passed.Add(proposal with { Apply = _ => Task.FromResult(changed) });
+        }
+
+        return passed.ToImmutable();
     }
 
     /// <summary>The ways to fix a finding, the best first.</summary>

@@ -8,6 +8,7 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>
 /// Limits "Fix all" for the solution to safe offers. <c>dotnet format</c> uses that scope and shows no title. It passes the key of the
 /// first offer of the first finding, or no key if that finding has no offer. Only a person chooses a smaller scope.
+/// In each scope, it leaves out the findings whose fix would harm <see cref="UnseenText"/>.
 /// </summary>
 internal sealed class SafeFixAll(FixProvider fix, FixAllProvider batch) : FixAllProvider
 {
@@ -20,7 +21,38 @@ internal sealed class SafeFixAll(FixProvider fix, FixAllProvider batch) : FixAll
             : fixAllContext;
 
         // Without an action, dotnet format prints that it could not fix the rule.
-        return context is null ? null : await batch.GetFixAsync(context).ConfigureAwait(false);
+        if (context is null)
+            return null;
+        return await FixCheckedAsync(context).ConfigureAwait(false)
+            ?? await FixCheckedAsync(await LimitToOfferedAsync(context).ConfigureAwait(false)).ConfigureAwait(false);
+    }
+
+    private async Task<CodeAction?> FixCheckedAsync(FixAllContext context)
+    {
+        if (await batch.GetFixAsync(context).ConfigureAwait(false) is not { } action)
+            return null;
+        var operations = await action.GetOperationsAsync(context.CancellationToken).ConfigureAwait(false);
+        var changed = operations.OfType<ApplyChangesOperation>().FirstOrDefault()?.ChangedSolution ?? context.Solution;
+        return await UnseenText.SurvivesAsync(context.Solution, changed, context.CancellationToken).ConfigureAwait(false)
+            ? CodeAction.Create(action.Title, _ => Task.FromResult(changed), action.EquivalenceKey)
+            : null;
+    }
+
+    private async Task<FixAllContext> LimitToOfferedAsync(FixAllContext context)
+    {
+        var key = context.CodeActionEquivalenceKey;
+        var offered = new List<FixRequest>();
+        foreach (var request in await ListRequestsAsync(context).ConfigureAwait(false))
+        {
+            var proposals = await fix.ProposeCheckedAsync(request, context.CancellationToken).ConfigureAwait(false);
+            if (proposals.Any(proposal => key is null || proposal.Key == key))
+                offered.Add(request);
+        }
+
+        var (ids, findings) = (context.DiagnosticIds, new Findings(offered));
+        return context.Document is { } document
+            ? new FixAllContext(document, fix, context.Scope, key, ids, findings, context.CancellationToken)
+            : new FixAllContext(context.Project, fix, context.Scope, key, ids, findings, context.CancellationToken);
     }
 
     /// <returns><see langword="null"/> if no finding has a safe offer.</returns>
@@ -55,7 +87,7 @@ internal sealed class SafeFixAll(FixProvider fix, FixAllProvider batch) : FixAll
     private static async Task<List<FixRequest>> ListRequestsAsync(FixAllContext context)
     {
         var requests = new List<FixRequest>();
-        foreach (var project in context.Solution.Projects)
+        foreach (var project in context.Scope == FixAllScope.Solution ? context.Solution.Projects : [context.Project])
         {
             foreach (var diagnostic in await context.GetAllDiagnosticsAsync(project).ConfigureAwait(false))
             {

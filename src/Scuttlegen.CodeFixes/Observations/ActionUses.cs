@@ -31,7 +31,7 @@ internal sealed class ActionUses
     public SeparatedSyntaxList<ParameterSyntax> Parameters => Declaration.ParameterList?.Parameters ?? default;
 
     /// <summary>Each file that uses the action has one of these words.</summary>
-    public IReadOnlyList<string> Words { get; }
+    public List<string> Words { get; }
 
     /// <summary>The reducers, guards and hooks that take the action.</summary>
     public List<(MethodDeclarationSyntax Method, SemanticModel Model)> Handlers { get; } = [];
@@ -57,7 +57,10 @@ internal sealed class ActionUses
         foreach (var id in solution.GetProjectDependencyGraph().GetProjectsThatTransitivelyDependOnThisProject(home).Prepend(home))
         {
             var compilation = await solution.GetProject(id)!.GetCompilationAsync(cancellation).ConfigureAwait(false);
-            foreach (var model in compilation is null ? [] : References.FilesWith(compilation, cancellation, [.. uses.Words]))
+            if (compilation is null)
+                continue;
+            uses.Words.AddRange(References.FilesWith(compilation, cancellation, action.Name).SelectMany(uses.AliasesIn));
+            foreach (var model in References.FilesWith(compilation, cancellation, [.. uses.Words]))
                 uses.Read(model, cancellation);
         }
 
@@ -66,6 +69,15 @@ internal sealed class ActionUses
 
     /// <summary>Each project may have a symbol of its own for the action.</summary>
     public bool IsAction(ISymbol? type) => type?.Name == Action.Name && type.GetDocumentationCommentId() == _id;
+
+    public bool HasHandler(string attribute) =>
+        Handlers.Exists(handler => Attributes.Has(handler.Model.GetDeclaredSymbol(handler.Method)!, attribute));
+
+    private IEnumerable<string> AliasesIn(SemanticModel model) => model.SyntaxTree.GetRoot()
+        .DescendantNodes(static node => node is CompilationUnitSyntax or BaseNamespaceDeclarationSyntax).OfType<UsingDirectiveSyntax>()
+        .Select(directive => model.GetDeclaredSymbol(directive))
+        .Where(alias => IsAction(alias?.Target))
+        .Select(static alias => alias!.Name);
 
     private static bool IsHandler(IMethodSymbol? method) => method?.GetAttributes()
         .Any(static data => data.AttributeClass?.ContainingNamespace.ToDisplayString() == "Scuttlegen") == true;
@@ -97,11 +109,11 @@ internal sealed class ActionUses
         if (!IsAction(symbol))
             return;
 
-        var user = name.Ancestors().First(static node => node is not QualifiedNameSyntax);
+        var user = name.Ancestors().First(static node => node is not NameSyntax);
         if (user is ParameterSyntax { Parent.Parent: MethodDeclarationSyntax method }
             && IsHandler(model.GetDeclaredSymbol(method, cancellation)))
             Handlers.Add((method, model));
-        else if (user is not ObjectCreationExpressionSyntax)
+        else if (user is not (ObjectCreationExpressionSyntax or UsingDirectiveSyntax or NameEqualsSyntax))
             HasOtherUses = true;
     }
 }

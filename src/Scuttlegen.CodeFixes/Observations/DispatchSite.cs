@@ -27,11 +27,13 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
         if (IsHandlerCall(call, user!))
             return new(call.Arguments[0].Value.Syntax.ToString(), call.TargetMethod.Parameters[0].Type, CallsHandler: true);
 
-        var store = call.Instance ?? call.Arguments[0].Value;
+        var store = call.Instance ?? call.Arguments.First(static argument => argument.Parameter!.Ordinal == 0).Value;
         if (StateOf(store.Type) is not { } root || call.Arguments.Count(static argument => IsAction(argument.Value)) > 1)
             return null;
-        if (call.TargetMethod.Name == "CanDispatch")
-            return new(store.IsImplicit && store is IInstanceReferenceOperation ? "State" : $"{store.Syntax}.State", root);
+
+        // These take no lambda.
+        if (call.TargetMethod.Name is "CanDispatch" or "TryDispatchAsync")
+            return CurrentStateOf(store) is { } current ? new(current, root) : null;
         var free = StateNames.FirstOrDefault(name => creation.SemanticModel!.LookupSymbols(creation.Syntax.SpanStart, name: name).IsEmpty);
         var isSimulated = store.Type!.Name == "SimulatedNetwork";
         return IsDispatch(call) && free is not null ? new(free, root, NeedsLambda: true) { IsSimulated = isSimulated } : null;
@@ -44,6 +46,13 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
             return State;
         var slices = StateType.GetMembers().OfType<IPropertySymbol>().Where(member => !member.IsStatic && IsSame(member.Type, taken));
         return slices.ToList() is [var slice] ? $"{State}.{slice.Name}" : null;
+    }
+
+    private static string? CurrentStateOf(IOperation store)
+    {
+        if (store is IInstanceReferenceOperation { IsImplicit: true })
+            return "State";
+        return store.Syntax is ExpressionSyntax code && ObservingMembers.CanRepeat(code) ? $"{code.Operand()}.State" : null;
     }
 
     private static bool IsSame(ITypeSymbol one, ITypeSymbol other) =>

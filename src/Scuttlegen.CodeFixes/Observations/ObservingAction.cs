@@ -36,18 +36,19 @@ internal sealed class ObservingAction
     /// <summary>Whether the change mends the finding at this place. Two edits of one list or text would depend on each other.</summary>
     public bool Replaces(SyntaxTree file, TextSpan finding) =>
         _writes.Exists(write => write.Write.Syntax.SyntaxTree == file && write.Write.Syntax.Span.IntersectsWith(finding))
+        && _writes.TrueForAll(write => BeforeWrite.CanSkip(write, _uses))
         && _writes.Where(static write => write.Steps.IsEdit).GroupBy(static write => write.Steps.Observe.ContainingType.ToDisplayString())
             .All(static edits => edits.Select(static write => write.Observed.GetLastToken().Text).Distinct().Count() == edits.Count());
 
     /// <summary>Returns <see langword="null"/> if some place that makes the action cannot be changed.</summary>
     public List<NodeEdit>? InPlace() => Combine(
-        NodeEdit.Of(_uses.Declaration, _ => Declare(_uses.Action.Name)),
+        NodeEdit.Of(_uses.Declaration, _ => Declare(_uses.Declaration, _uses.Action.Name)),
         _uses.Handlers.Select(handler => Importing(handler, new NodeEdit(handler.Method, _ => Rewrite(handler, _uses.Action.Name)))),
         _uses.Creations.Select(creation => Create(creation, _uses.Action.Name)));
 
     /// <summary>Guards and hooks are copied too, or else the new action would pass them by. Tests of the old reducer stay.</summary>
     public List<NodeEdit>? AsNewAction() => _uses.HasOtherUses ? null : Combine(
-        Beside(_uses.Declaration, _uses.Declaration, WithNewKind(Declare(NewName))),
+        Beside(_uses.Declaration, _uses.Declaration, Declare(WithNewKind(), NewName)),
         _uses.Handlers.Select(handler => Importing(handler, KeepForOldLogs(handler))),
         _uses.Creations.Where(static creation => DispatchSite.Of(creation) is not { CallsHandler: true })
             .Select(creation => Create(creation, NewName)));
@@ -92,24 +93,24 @@ internal sealed class ObservingAction
         _ => null,
     };
 
-    private RecordDeclarationSyntax Declare(string name)
+    private RecordDeclarationSyntax Declare(RecordDeclarationSyntax old, string name)
     {
-        var old = _uses.Declaration;
         var end = old.ParameterList?.GetTrailingTrivia() ?? old.Identifier.TrailingTrivia;
         return old.WithIdentifier(Identifier(name)).WithParameterList(_members.ToParameters().WithTrailingTrivia(end));
     }
 
-    private RecordDeclarationSyntax WithNewKind(RecordDeclarationSyntax action)
+    private RecordDeclarationSyntax WithNewKind()
     {
+        var action = _uses.Declaration;
         var kinds = action.AttributeLists.SelectMany(static list => list.Attributes)
-            .Where(static mark => Attributes.IsSpelled(mark.Name.GetLastToken().ValueText, Attributes.Action))
+            .Where(mark => _uses.Model.GetTypeInfo(mark).Type.IsAttribute(Attributes.Action))
             .SelectMany(static mark => mark.ArgumentList?.Arguments ?? default)
             .Where(static argument => argument.NameEquals is null)
             .Select(static argument => argument.Expression);
         var suffix = Suffix.Replace("V", ".v");
         return action.ReplaceNodes(kinds, (kind, _) => ParseExpression(kind is LiteralExpressionSyntax { Token.Value: string text }
             ? Literal(text + suffix).Text
-            : $"{kind} + {Literal(suffix).Text}"));
+            : $"{kind.Operand()} + {Literal(suffix).Text}"));
     }
 
     private NodeEdit KeepForOldLogs((MethodDeclarationSyntax Method, SemanticModel Model) handler)
@@ -158,13 +159,20 @@ internal sealed class ObservingAction
     private IEnumerable<ObservedWrite> WritesOf(MethodDeclarationSyntax method) =>
         _writes.Where(write => method.Contains(write.Write.Syntax));
 
+    /// <summary>What must stand before the name of the action. The code may have used an alias.</summary>
+    private string QualifierAt(SyntaxNode place, SemanticModel model)
+    {
+        if (model.LookupNamespacesAndTypes(place.SpanStart, name: _uses.Action.Name) is [var only] && _uses.IsAction(only))
+            return "";
+        var container = _uses.Action.ContainingSymbol;
+        return container is INamespaceSymbol { IsGlobalNamespace: true } ? "global::" : $"{container}.";
+    }
+
     private NodeEdit? Create(IObjectCreationOperation creation, string action)
     {
         if (DispatchSite.Of(creation) is not { } site || _members.ToArguments(creation, site) is not { } arguments)
             return null;
-        var old = _uses.Action.ToMinimalDisplayString(creation.SemanticModel!, creation.Syntax.SpanStart);
-        var type = (creation.Syntax as ObjectCreationExpressionSyntax)?.Type.ToString() ?? old;
-        var created = $"new {type.Substring(0, type.Length - _uses.Action.Name.Length)}{action}({arguments})";
+        var created = $"new {QualifierAt(creation.Syntax, creation.SemanticModel!)}{action}({arguments})";
         var code = site.NeedsLambda ? $"{site.State} => {created}" : created;
         var edit = new NodeEdit(creation.Syntax, current => ParseExpression(code).WithTriviaFrom(current));
         return site.IsSimulated ? edit.With(TypeReference.CrdtExtensions(creation.Syntax.SpanStart, creation.SemanticModel!)) : edit;

@@ -41,7 +41,7 @@ internal sealed class ObservingMembers
         if (creation.Initializer is not null || creation.Arguments.Any(static argument => argument.ArgumentKind == ArgumentKind.ParamArray))
             return null;
         var written = creation.Arguments.Where(static argument => argument.ArgumentKind == ArgumentKind.Explicit)
-            .ToDictionary(static argument => argument.Parameter!.Name, static argument => (ArgumentSyntax)argument.Syntax);
+            .ToDictionary(static argument => argument.Parameter!.Name, static argument => argument.Written()!);
         var hasNames = written.Values.Any(static argument => argument.NameColon is not null);
         var taken = new HashSet<string>();
         var arguments = _kept.Select(static member => member.Identifier.ValueText).Where(written.ContainsKey)
@@ -53,7 +53,18 @@ internal sealed class ObservingMembers
             : string.Join(", ", arguments.Select(argument => hasNames ? $"{argument.Name}: {argument.Value}" : argument.Value));
 
         string? Observe(ObservedWrite write) =>
-            site.PathTo(write.Reducer.Parameters[0].Type) is { } state ? write.Observe(state, ValueOf) : null;
+            site.PathTo(write.Reducer.Parameters[0].Type) is { } state ? write.Observe(state, AsMember) : null;
+
+        // Outside of the creation, nothing converts the value to the type of the member.
+        string? AsMember(string member)
+        {
+            if (ValueOf(member) is not { } value)
+                return null;
+            var argument = creation.Arguments.First(one => one.Parameter!.Name == member);
+            var type = argument.Parameter!.Type.ToMinimalDisplayString(creation.SemanticModel!, creation.Syntax.SpanStart);
+            var isExact = written.ContainsKey(member) && argument.Value is not IConversionOperation { IsImplicit: true };
+            return isExact ? value : $"({type}){SyntaxFactory.ParseExpression(value).Operand()}";
+        }
 
         string? ValueOf(string member)
         {
@@ -65,7 +76,7 @@ internal sealed class ObservingMembers
         }
     }
 
-    private static bool CanRepeat(ExpressionSyntax value) => !value.DescendantNodesAndSelf().Any(static part =>
+    public static bool CanRepeat(ExpressionSyntax value) => !value.DescendantNodesAndSelf().Any(static part =>
         part is InvocationExpressionSyntax or AssignmentExpressionSyntax or PostfixUnaryExpressionSyntax
         || part.Kind() is SyntaxKind.PreIncrementExpression or SyntaxKind.PreDecrementExpression);
 

@@ -12,26 +12,25 @@ internal static class PlainRecord
     public static Offer? OfferFor(INamedTypeSymbol state, Compilation compilation, CancellationToken cancellation)
     {
         var mark = state.GetAttributes().FirstOrDefault(static data => CrdtTypes.IsInLibrary(data.AttributeClass));
-        if (mark?.ApplicationSyntaxReference?.GetSyntax(cancellation).Parent?.Parent is not TypeDeclarationSyntax declaration)
+        if (mark?.ApplicationSyntaxReference?.GetSyntax(cancellation)
+            is not AttributeSyntax { Parent.Parent: TypeDeclarationSyntax declaration } written)
             return null;
 
         // The generated Empty was the initial state.
         var initial = state.GetMembers("Initial").IsEmpty ? InitialValues.Of(state, compilation, cancellation).FirstOrDefault() : null;
-        var edits = ReplaceWithCalls(state, compilation, cancellation).Append(NodeEdit.Of(declaration, old => Unmark(old, initial)));
+        var edits = ReplaceWithCalls(state, compilation, cancellation)
+            .Append(NodeEdit.Of(declaration, old => Unmark(old, written, initial)));
         return new Offer(Title, "Scuttlegen.RemoveCrdtState", FixKind.NeedsChoice, [.. edits]) { MustCompile = [state.Name, "With"] };
     }
 
-    private static TypeDeclarationSyntax Unmark(TypeDeclarationSyntax type, string? initial)
+    private static TypeDeclarationSyntax Unmark(TypeDeclarationSyntax type, AttributeSyntax written, string? initial)
     {
-        var mark = type.AttributeLists.SelectMany(static list => list.Attributes).First(IsMark);
+        var mark = type.AttributeLists.SelectMany(static list => list.Attributes).First(one => one.IsEquivalentTo(written));
         var removed = mark.Parent is AttributeListSyntax { Attributes.Count: 1 } list ? list : (SyntaxNode)mark;
         var plain = type.RemoveNode(removed, SyntaxRemoveOptions.KeepNoTrivia)!.WithLeadingTrivia(type.GetLeadingTrivia());
         var property = $"public static {type.Identifier}{type.TypeParameterList} Initial {{ get; }} = {initial};";
         return initial is null ? plain : InitialStateFix.WithFirstMember(plain, property);
     }
-
-    private static bool IsMark(AttributeSyntax attribute) =>
-        Attributes.IsSpelled(attribute.Name.GetLastToken().ValueText, Attributes.CrdtState);
 
     /// <summary>A call that is left as it is no longer compiles, which withdraws the offer.</summary>
     private static IEnumerable<NodeEdit> ReplaceWithCalls(

@@ -1,4 +1,7 @@
+using Microsoft.CodeAnalysis;
+using Scuttlegen.Analyzers.Tests.Moving;
 using Scuttlegen.Analyzers.Tests.Rules;
+using Scuttlegen.Analyzers.Tests.Testing;
 using Scuttlegen.CodeFixes;
 
 namespace Scuttlegen.Analyzers.Tests.CodeFixes;
@@ -10,7 +13,23 @@ namespace Scuttlegen.Analyzers.Tests.CodeFixes;
 /// <param name="Shipped">The lines of the shipped contract, if there is one.</param>
 internal sealed record FixExample(string Fix, string Rule, string? Source = null, string? Shipped = null)
 {
-    public string Program => Source ?? RulePages.Examples(Rule, "Violation")[0];
+    public const string File = "App.cs";
+
+    private static readonly MetadataReference Fluxor = MetadataReference.CreateFromFile(typeof(Fluxor.IState<>).Assembly.Location);
+
+    public Application Open()
+    {
+        var source = Source ?? RulePages.Examples(Rule, "Violation")[0];
+        var program = new Application([(File, source), (Programs.PreludePath, Programs.Prelude)], Fluxor);
+        program.CheckOverflows();
+        if (Shipped is { } lines)
+        {
+            program.AddAdditionalFile("WireContract.Shipped.txt", $"# wire contract 3\n{lines}\n");
+            program.AddAdditionalFile("WireContract.Unshipped.txt", "# wire contract 1\n");
+        }
+
+        return program;
+    }
 }
 
 /// <summary>The judgement of each fix. A fix whose kind depends on the code stands in both lists.</summary>

@@ -1,7 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Scuttlegen.Analyzers.Tests.Moving;
-using Scuttlegen.Analyzers.Tests.Testing;
 using Scuttlegen.CodeFixes;
 using Xunit;
 
@@ -10,8 +9,6 @@ namespace Scuttlegen.Analyzers.Tests.CodeFixes;
 /// <summary>"Fix all" for the solution, which <c>dotnet format</c> runs, applies only offers that leave stored data alone.</summary>
 public sealed class FixKindTests
 {
-    private static readonly MetadataReference Fluxor = MetadataReference.CreateFromFile(typeof(Fluxor.IState<>).Assembly.Location);
-
     public static TheoryData<string, string, int> Safe => RowsOf(FixExamples.Safe);
 
     public static TheoryData<string, string, int> NeedChoice => RowsOf(FixExamples.NeedChoice);
@@ -81,14 +78,7 @@ public sealed class FixKindTests
     {
         public static async Task<Trial> StartAsync(string name, string rule, FixExample example)
         {
-            var program = new Application([("App.cs", example.Program), (Programs.PreludePath, Programs.Prelude)], Fluxor);
-            program.CheckOverflows();
-            if (example.Shipped is { } lines)
-            {
-                program.AddAdditionalFile("WireContract.Shipped.txt", $"# wire contract 3\n{lines}\n");
-                program.AddAdditionalFile("WireContract.Unshipped.txt", "# wire contract 1\n");
-            }
-
+            var program = example.Open();
             var fix = Application.AllFixes.Single(fix => fix.GetType().Name == name);
             var findings = await program.FindRuleAsync(rule);
             Assert.True(findings.Count > 0, $"The example has no finding of {rule}.");

@@ -126,6 +126,15 @@ public sealed class ObservationFixTests
     }
 
     [Fact]
+    public async Task The_new_action_has_its_own_kind_if_the_attribute_has_an_alias()
+    {
+        var application = CrdtProgram.Of(
+            "using Act = Scuttlegen.GossipActionAttribute; " + Shop.Replace("[GossipAction(", "[Act(", StringComparison.Ordinal));
+        await ApplyAsync(application, offer: 0);
+        Assert.Contains("[Act(\"shop.removed.v2\")]", await application.ReadAsync(CrdtProgram.File), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_log_of_the_old_action_replays_as_it_did()
     {
         var application = CrdtProgram.Of(Shop, """
@@ -177,6 +186,8 @@ public sealed class ObservationFixTests
     {
         var application = CrdtProgram.Of(
             Shop.Replace("Remove(action.Item)", "Remove(cart.Items.First(item => item == action.Item))", StringComparison.Ordinal)
+                .Replace("[Guard]", "", StringComparison.Ordinal)
+                .Replace("Removed action) => action.By", "string by) => by", StringComparison.Ordinal)
             + $"static class Uses {{ static void Go(Shops store, string {variable}) => store.Dispatch(new Removed({variable})); }}");
         Assert.Equal(offers, (await application.OffersAsync(Rule)).Count);
     }
