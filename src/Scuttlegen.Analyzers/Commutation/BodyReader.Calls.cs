@@ -284,7 +284,7 @@ internal sealed partial class BodyReader
             if (parameter is { Name: "source", Type.Name: "Source" } && key != "context.Source")
                 return Depend(value, call.Syntax, "counts for a source that may not be the update's own");
             if (parameter is { Name: "stamp", Type.Name: "Stamp" } && key != "context.Stamp")
-                MayThrow(call.Syntax, "only 'context.Stamp' is known to be a stamp of an update");
+                MayThrow(call.Syntax, "its stamp may not be the update's own; pass the context in its place");
             if (IsContext(parameter.Type) && key != "context")
                 return Depend(value, call.Syntax, "is written with a context that may not be the update's own");
         }

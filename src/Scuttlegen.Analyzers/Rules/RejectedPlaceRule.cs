@@ -42,7 +42,7 @@ internal sealed class RejectedPlaceRule() : ReducerRule(Descriptor, needsCrdts: 
         if (HasOtherNumber(call, frame, reading))
             return "its number is not 0";
         var dots = ContextForms.ArgumentOf(call, "dot") is { } given ? reading.SourcesOf(given, frame) : [];
-        return dots.Exists(dot => IsOtherDot(dot.Operation, dot.Frame, reading)) ? "its dot is not 'Dot.From(context)'" : null;
+        return dots.Exists(dot => IsOtherDot(dot.Operation, dot.Frame, reading)) ? "its dot is not the first one of the action" : null;
     }
 
     private static bool IsOtherDot(IOperation dot, Frame frame, Reading reading)

@@ -33,8 +33,20 @@ internal sealed class ReplicaIdRule() : ReducerRule(Descriptor, needsCrdts: true
             if (argument.Parameter is not { Name: not "to" } parameter || WayOut(parameter.Type) is not { } way)
                 continue;
             if (reading.SourcesOf(argument.Value, frame).Exists(source => IsForeign(source.Operation, source.Frame, reading)))
-                reading.Report(argument, frame, method, parameter.Type.Name, way);
+                reading.Report(argument, frame, method, parameter.Type.Name, WithContext(call) ?? way);
         }
+    }
+
+    /// <summary>The call with the context in place of its ids, such as <c>Add(element, context)</c>, if that compiles there.</summary>
+    private static string? WithContext(IInvocationOperation call)
+    {
+        if (ContextForms.FindFor(call) is not { } form)
+            return null;
+        var written = call.Arguments
+            .Where(static argument => argument.ArgumentKind == ArgumentKind.Explicit)
+            .Select(static argument => argument.Parameter?.Name);
+        var shown = form.Parameters.Skip(1).Where(parameter => ContextForms.IsContext(parameter) || written.Contains(parameter.Name));
+        return $"{form.Name}({string.Join(", ", shown.Select(static parameter => parameter.Name))})";
     }
 
     private static string? WayOut(ITypeSymbol type) => type switch

@@ -31,6 +31,27 @@ internal static class ContextForms
         return overloads.FirstOrDefault(own => GivenTo(own).Select(NameOf).SequenceEqual(given)) ?? method;
     }
 
+    /// <summary>
+    /// The form with the context that can replace a call of a CRDT's own method. It is <see langword="null"/> if the file does not import
+    /// it, if an extension method of the application could win over it, or if the call numbers its dot.
+    /// </summary>
+    public static IMethodSymbol? FindFor(IInvocationOperation call)
+    {
+        if (call is not { Instance.Type: { } crdt, SemanticModel: { } model, TargetMethod: var own } || call.Arguments.Any(IsNumberedDot))
+            return null;
+        var visible = model.LookupSymbols(call.Syntax.SpanStart, crdt, own.Name, includeReducedExtensionMethods: true)
+            .Select(static found => (found as IMethodSymbol)?.ReducedFrom)
+            .OfType<IMethodSymbol>()
+            .Where(static extension => extension.Parameters.Any(IsContext))
+            .ToList();
+        var given = GivenTo(own).Select(NameOf).ToList();
+        return visible.TrueForAll(CrdtCalls.IsExtension) ? visible.Find(form => GivenTo(form).Select(NameOf).SequenceEqual(given)) : null;
+    }
+
+    private static bool IsNumberedDot(IArgumentOperation argument) =>
+        argument.Value is IInvocationOperation { TargetMethod: { Name: "From", ContainingType.Name: "Dot" } } dot
+        && dot.Arguments.Any(static given => given is { Parameter.Name: Number, ArgumentKind: ArgumentKind.Explicit });
+
     /// <summary>Whether the method adds many elements, with one number for each.</summary>
     public static bool IsRange(IMethodSymbol method) => method.Name == "AddRange" && Includes(method);
 

@@ -8,11 +8,16 @@ using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.CodeFixes;
 
-/// <summary>Gives a CRDT operation the source, stamp or dot of the update, in place of one from the action or the state.</summary>
+/// <summary>
+/// Gives a CRDT operation the context in place of a source, stamp or dot from the action or the state. Where that form is not in reach, it
+/// passes the id of the update. It imports no namespace, because that could change the meaning of other calls.
+/// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(OwnIdFix))]
 [Shared]
 public sealed class OwnIdFix() : SinkFix(RuleIds.ReplicaIdMixedUp)
 {
+    private const string Key = "Scuttlegen.UseOwnId";
+
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
         if (sink.FirstAncestorOrSelf<ArgumentSyntax>()?.Expression is not { } id || VariesInLoop(id, model))
@@ -28,9 +33,15 @@ public sealed class OwnIdFix() : SinkFix(RuleIds.ReplicaIdMixedUp)
         if (route.NameAt(id, model) is not { } context)
             yield break;
 
+        if (ContextCall.EditFor(id, context, model, cancellation) is { } call)
+        {
+            yield return route.OfferOf($"Pass the context {ReplayNote.OfReducer}", Key, FixKind.NeedsChoice, [call]);
+            yield break;
+        }
+
         var own = type.Name == "Dot" ? $"{type.ToMinimalDisplayString(model, id.SpanStart)}.From({context})" : $"{context}.{type.Name}";
         var edit = NodeEdit.Of(id, old => SyntaxFactory.ParseExpression(own).WithTriviaFrom(old));
-        yield return route.OfferOf($"Use '{own}' {ReplayNote.OfReducer}", "Scuttlegen.UseOwnId", FixKind.NeedsChoice, [edit]);
+        yield return route.OfferOf($"Use '{own}' {ReplayNote.OfReducer}", Key, FixKind.NeedsChoice, [edit]);
     }
 
     // One id cannot replace many, as in an import of counts.

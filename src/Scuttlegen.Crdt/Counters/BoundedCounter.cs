@@ -24,7 +24,7 @@ namespace Scuttlegen.Crdt;
 /// <para><b>Deltas</b> are counters with only the changed count.</para>
 /// <para>
 /// <b>Each source changes only its own counts and transfers,</b> and only on a counter that holds all its earlier ones. This holds on the
-/// source's own replica, and in a reducer that passes <see cref="ReplayContext.Source"/>. Two writers that share a source can spend its
+/// source's own replica, and in a reducer that passes its <see cref="ReplayContext"/>. Two writers that share a source can spend its
 /// rights twice.
 /// </para>
 /// <para>
@@ -79,13 +79,13 @@ public sealed partial class BoundedCounter : IDeltaCrdt<BoundedCounter, BoundedC
     }
 
     /// <summary>Increments the counter, and gives the source the same amount of rights.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="CounterOverflowException">The sum of the source's increments would exceed <see cref="ulong.MaxValue"/>.</exception>
     public Mutation<BoundedCounter, BoundedCounter> Increment(Source source, ulong by = 1) => Count(_counted.Increment(source, by));
 
     /// <summary>Decrements the counter, and spends the same amount of the source's rights.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="InsufficientRightsException">The source has too few rights (<see cref="RightsOf"/>).</exception>
     /// <exception cref="CounterOverflowException">The sum of the source's decrements would exceed <see cref="ulong.MaxValue"/>.</exception>
@@ -96,7 +96,7 @@ public sealed partial class BoundedCounter : IDeltaCrdt<BoundedCounter, BoundedC
     }
 
     /// <summary>Transfers rights from one source to another. The value does not change.</summary>
-    /// <param name="from">The giver: the writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="from">The giver: the writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="to">The receiver. A transfer to the giver itself changes nothing, but still needs the rights.</param>
     /// <param name="rights">The amount. Zero changes nothing.</param>
     /// <exception cref="InsufficientRightsException">The giver has too few rights (<see cref="RightsOf"/>).</exception>

@@ -15,7 +15,7 @@ namespace Scuttlegen.Crdt;
 /// <para><b>Deltas</b> are counters with only the changed source's count.</para>
 /// <para>
 /// <b>Each source changes only its own counts,</b> and only on a counter that holds all its earlier counts. This holds on the source's own
-/// replica, and in a reducer that passes <see cref="ReplayContext.Source"/>. Two writers that share a source lose counts.
+/// replica, and in a reducer that passes its <see cref="ReplayContext"/>. Two writers that share a source lose counts.
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for s sources: increment and lookup take O(log s), and reading the value O(1). A merge takes O(m log(s/m + 1)), where
@@ -50,7 +50,7 @@ public sealed partial class GCounter : IDeltaCrdt<GCounter, GCounter>, ICborCode
     public ulong CountOf(Source source) => _counts.TryGetValue(source, out var count) ? count : 0;
 
     /// <summary>Raises the count of <paramref name="source"/>.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="CounterOverflowException">The source's count would exceed <see cref="ulong.MaxValue"/>.</exception>
     public Mutation<GCounter, GCounter> Increment(Source source, ulong by = 1)

@@ -16,7 +16,7 @@ namespace Scuttlegen.Crdt;
 /// <para><b>Deltas</b> are counters with only the changed count.</para>
 /// <para>
 /// <b>Each source changes only its own counts,</b> and only on a counter that holds all its earlier counts. This holds on the source's own
-/// replica, and in a reducer that passes <see cref="ReplayContext.Source"/>. Two writers that share a source lose counts.
+/// replica, and in a reducer that passes its <see cref="ReplayContext"/>. Two writers that share a source lose counts.
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for s sources: increment, decrement and lookup take O(log s), and reading the value O(1). A merge takes
@@ -52,7 +52,7 @@ public sealed partial class PNCounter : IDeltaCrdt<PNCounter, PNCounter>, ICborC
     public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Increments the counter.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="CounterOverflowException">The sum of the source's increments would exceed <see cref="ulong.MaxValue"/>.</exception>
     public Mutation<PNCounter, PNCounter> Increment(Source source, ulong by = 1)
@@ -62,7 +62,7 @@ public sealed partial class PNCounter : IDeltaCrdt<PNCounter, PNCounter>, ICborC
     }
 
     /// <summary>Decrements the counter.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="CounterOverflowException">The sum of the source's decrements would exceed <see cref="ulong.MaxValue"/>.</exception>
     public Mutation<PNCounter, PNCounter> Decrement(Source source, ulong by = 1)
@@ -72,7 +72,7 @@ public sealed partial class PNCounter : IDeltaCrdt<PNCounter, PNCounter>, ICborC
     }
 
     /// <summary>Increments the counter, or decrements it if <paramref name="by"/> is negative.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="CounterOverflowException">
     /// The sum of the source's increments, or of its decrements, would exceed <see cref="ulong.MaxValue"/>.

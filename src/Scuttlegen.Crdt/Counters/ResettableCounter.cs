@@ -33,7 +33,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>
 /// <b>Each source changes only its own counts,</b> and only on a counter that holds all its earlier counts. This holds on the source's own
-/// replica, and in a reducer that passes <see cref="ReplayContext.Source"/>. Any source may reset the counter.
+/// replica, and in a reducer that passes its <see cref="ReplayContext"/>. Any source may reset the counter.
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for s sources: increment and decrement take O(log s), reading the value O(1), and observing O(s log s).
@@ -67,7 +67,7 @@ public sealed partial class ResettableCounter : IDeltaCrdt<ResettableCounter, Re
     public override string ToString() => Printer.PrintsTypeName ? GetType().ToString() : Printed;
 
     /// <summary>Increments the counter.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="CounterOverflowException">
     /// The sum of the source's increments, including reset ones, would exceed <see cref="ulong.MaxValue"/>.
@@ -75,7 +75,7 @@ public sealed partial class ResettableCounter : IDeltaCrdt<ResettableCounter, Re
     public Mutation<ResettableCounter, ResettableCounter> Increment(Source source, ulong by = 1) => Count(_counted.Increment(source, by));
 
     /// <summary>Decrements the counter.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="CounterOverflowException">
     /// The sum of the source's decrements, including reset ones, would exceed <see cref="ulong.MaxValue"/>.
@@ -83,7 +83,7 @@ public sealed partial class ResettableCounter : IDeltaCrdt<ResettableCounter, Re
     public Mutation<ResettableCounter, ResettableCounter> Decrement(Source source, ulong by = 1) => Count(_counted.Decrement(source, by));
 
     /// <summary>Increments the counter, or decrements it if <paramref name="by"/> is negative.</summary>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="CounterOverflowException">
     /// The sum of the source's increments, or of its decrements, including reset ones, would exceed <see cref="ulong.MaxValue"/>.

@@ -33,7 +33,7 @@ namespace Scuttlegen.Crdt;
 /// <para>
 /// <b>Order of dots:</b> the rule of <see cref="ORSet{T}.Add"/> applies to the whole map. A source's dots must ascend across all keys, and
 /// the map must have seen all earlier dots of that source. If one action changes the map several times, give each change its own number
-/// (<see cref="Dot.From"/>), even under different keys.
+/// (<c>n</c> after the context), even under different keys.
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for n keys: a lookup takes O(log n). An update, or merging one delta, takes O(log n) plus the cost in the value. The

@@ -21,7 +21,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>
 /// <b>Each source changes only its own counts,</b> and only on a map that holds all its earlier counts. This holds on the source's own
-/// replica, and in a reducer that passes <see cref="ReplayContext.Source"/>. Any source may remove a key.
+/// replica, and in a reducer that passes its <see cref="ReplayContext"/>. Any source may remove a key.
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for n keys and s sources: a lookup takes O(log n), an increment or decrement O(log n + log s), and a removal
@@ -69,7 +69,7 @@ public sealed partial class PNCounterMap<TKey> : IDeltaCrdt<PNCounterMap<TKey>, 
 
     /// <summary>Increments the counter of a key.</summary>
     /// <param name="key">The key.</param>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
     /// <exception cref="CounterOverflowException">
@@ -81,7 +81,7 @@ public sealed partial class PNCounterMap<TKey> : IDeltaCrdt<PNCounterMap<TKey>, 
 
     /// <summary>Decrements the counter of a key.</summary>
     /// <param name="key">The key.</param>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
     /// <exception cref="CounterOverflowException">
@@ -93,7 +93,7 @@ public sealed partial class PNCounterMap<TKey> : IDeltaCrdt<PNCounterMap<TKey>, 
 
     /// <summary>Increments the counter of a key, or decrements it if <paramref name="by"/> is negative.</summary>
     /// <param name="key">The key.</param>
-    /// <param name="source">The writer's own source. In a reducer, pass <see cref="ReplayContext.Source"/>.</param>
+    /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
     /// <exception cref="CounterOverflowException">

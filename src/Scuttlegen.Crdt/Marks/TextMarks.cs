@@ -69,7 +69,7 @@ public sealed partial class TextMarks : IDeltaCrdt<TextMarks, TextMarks>
     /// <param name="edit">The edit; <see langword="null"/> changes nothing.</param>
     /// <param name="dot">The dot with which the text edit of the same action is applied.</param>
     /// <param name="stamp">
-    /// In a reducer, pass <see cref="ReplayContext.Stamp"/>. Outside a store, pass the writer's own source and a logical time greater than
+    /// In a reducer, use the overload that takes the context. Outside a store, pass the writer's own source and a logical time greater than
     /// that of every mark seen so far.
     /// </param>
     /// <exception cref="ArgumentOutOfRangeException">The dot's sequence or the stamp's logical time is 0.</exception>

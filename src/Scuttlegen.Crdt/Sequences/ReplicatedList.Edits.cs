@@ -67,7 +67,7 @@ public sealed partial class ReplicatedList<T>
     /// a dot, or replicas can differ. So if one update makes several edits, leave as many numbers between their dots as they have items.
     /// </param>
     /// <param name="stamp">
-    /// The stamp that orders a move. In a reducer, pass <see cref="ReplayContext.Stamp"/>. Outside a store, pass the writer's own source
+    /// The stamp that orders a move. In a reducer, use the overload that takes the context. Outside a store, pass the writer's own source
     /// and a logical time greater than that of every move seen so far.
     /// </param>
     /// <returns>The new value, and a delta with the edit's changes.</returns>

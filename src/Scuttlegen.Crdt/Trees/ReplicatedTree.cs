@@ -95,11 +95,11 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     /// <param name="parent">The parent. A node that is created below the trash counts as removed.</param>
     /// <param name="value">The node's value.</param>
     /// <param name="dot">
-    /// A new dot, which becomes the node's id. Its number also orders the creation among moves with the same stamp. In a reducer, pass
-    /// <c>Dot.From(context)</c>.
+    /// A new dot, which becomes the node's id. Its number also orders the creation among moves with the same stamp. In a reducer, use
+    /// the overload that takes the context.
     /// </param>
     /// <param name="stamp">
-    /// The stamp that orders the creation. In a reducer, pass <see cref="ReplayContext.Stamp"/>. Outside a store, pass the writer's own
+    /// The stamp that orders the creation. In a reducer, use the overload that takes the context. Outside a store, pass the writer's own
     /// source and a logical time greater than that of every operation seen so far.
     /// </param>
     /// <exception cref="ArgumentException">
