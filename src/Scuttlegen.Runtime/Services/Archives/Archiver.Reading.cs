@@ -53,7 +53,7 @@ internal sealed partial class Archiver
         foreach (var feed in FindLacking()) await ReadFeedAsync(feed, cancellationToken).ConfigureAwait(false);
         _readUpTo = _content.Position;
         _isInterrupted = false;
-        _interruptedFeed = null;
+        _singleFeeds.ForgetInterruption();
     }
 
     /// <summary>Reads feeds in one pass over the archive.</summary>

@@ -6,6 +6,8 @@ internal sealed class SingleFeedReader(IArchivedStore store, ArchiveSearch searc
     // The reading of a feed that has failed, and the position at which it continues.
     private InterruptedFeed? _interruptedFeed;
 
+    public void ForgetInterruption() => _interruptedFeed = null;
+
     /// <returns>What was offered to the store.</returns>
     public async ValueTask<EntryOffer> ReadAsync(ArchiveEntryInfo end, FeedReading reading, CancellationToken cancellationToken)
     {

@@ -13,7 +13,8 @@ internal static class Additions
     [
         new("two branches of a statement", static (node, _) => IsSimpleStatement(node) ? Branch(node) : null),
         new("two branches of a body", static (node, _) => node.Parent is ArrowExpressionClauseSyntax ? Branch(node) : null),
-        new("two branches of a member", static (node, _) => node is MethodDeclarationSyntax or PropertyDeclarationSyntax ? Branch(node) : null),
+        new("two branches of a member", static (node, _) =>
+            node is MethodDeclarationSyntax or PropertyDeclarationSyntax ? Branch(node) : null),
         new("a type that converts", Convert),
         new("cleaning in the action", CleanInAction),
         new("cleaning in a signer", CleanInSigner),
@@ -59,7 +60,8 @@ internal static class Additions
 
     private static Replacement? Guard(SyntaxNode node, SemanticModel model) =>
         ReducerOf(node, model) is { Parameters: [var state, var action, ..] } && action.Type.GetAttributes().Length > 0
-            ? new($"{node}\n[Guard] public static bool May({state.Type} {state.Name}, {action.Type} {action.Name}) => {TestOf(state, action)};")
+            ? new($"{node}\n[Guard] public static bool May({state.Type} {state.Name}, {action.Type} {action.Name}) "
+                + $"=> {TestOf(state, action)};")
             : null;
 
     // A state that has a method Has knows which actions it can take.

@@ -114,8 +114,8 @@ public sealed partial class RewrittenExampleTests
                 return $"'{lost}' is lost";
             if (await FindNewErrorAsync(before, after) is { } error)
                 return error;
-            var hasBranches = old.Contains("#if", StringComparison.Ordinal);
-            if (hasBranches && await FindNewErrorAsync(before.WithSymbol(Additions.Symbol), after.WithSymbol(Additions.Symbol)) is { } other)
+            if (old.Contains("#if", StringComparison.Ordinal)
+                && await FindNewErrorAsync(before.WithSymbol(Additions.Symbol), after.WithSymbol(Additions.Symbol)) is { } other)
                 return $"with the symbol: {other}";
             if ((await after.FindErrorsAndFindingsAsync()).Count(found => found.Id == rule) >= findings)
                 return "the finding stays";

@@ -27,7 +27,8 @@ internal static class RunningExamples
             nameof(ObservationFix), "SCUT4010", "S(ReplicatedList<string> M) { public bool Has(int key) => key < M.Count; }",
             """
             [Reducer]
-            public static S On(S s, Put a, ReplayContext c) => s with { M = s.M.Apply(ReplicatedList<string>.Empty.PrepareInsert(0, "a"), c) };
+            public static S On(S s, Put a, ReplayContext c) =>
+                s with { M = s.M.Apply(ReplicatedList<string>.Empty.PrepareInsert(0, "a"), c) };
             [Reducer] public static S Off(S s, Act a, ReplayContext c) => s with { M = s.M.Remove(a.Key, c) };
             """,
             "int Key", "store.Dispatch(new Act(0)); store.Dispatch(new Act(0));"),

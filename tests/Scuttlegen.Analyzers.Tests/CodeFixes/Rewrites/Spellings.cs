@@ -85,7 +85,8 @@ internal static class Spellings
         if (node is not MethodDeclarationSyntax method || node.ContainsDirectives)
             return null;
         var head = method.WithBody(null).WithExpressionBody(null).WithSemicolonToken(default);
-        var hasResult = model.GetDeclaredSymbol(method) is { ReturnsVoid: false, ReturnType: not INamedTypeSymbol { Name: "Task", Arity: 0 } };
+        var hasResult = model.GetDeclaredSymbol(method)
+            is { ReturnsVoid: false, ReturnType: not INamedTypeSymbol { Name: "Task", Arity: 0 } };
         return method switch
         {
             { ExpressionBody.Expression: { } value } => new($"{head}\n{{\n{(hasResult ? "return " : "")}{value};\n}}"),
