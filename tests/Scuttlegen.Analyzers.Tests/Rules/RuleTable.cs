@@ -158,7 +158,11 @@ public sealed class RuleTable
         var described = new[] { typeof(DeterminismDescriptors), typeof(PurityDescriptors) }
             .SelectMany(static descriptors => descriptors.GetFields())
             .Select(static field => ((DiagnosticDescriptor)field.GetValue(null)!).Id);
-        var special = RulesOf<EffectRule>().Select(static rule => ((EffectRule)Activator.CreateInstance(rule)!).SupportedDiagnostic.Id);
+
+        // A rule whose constructor has parameters gets one of these descriptors.
+        var special = RulesOf<EffectRule>()
+            .Where(static rule => rule.GetConstructor(Type.EmptyTypes) is not null)
+            .Select(static rule => ((EffectRule)Activator.CreateInstance(rule)!).SupportedDiagnostic.Id);
         Assert.Equal(
             described.Concat(special).Append(RuleIds.NewFinding).Order(StringComparer.Ordinal),
             new EffectAnalyzer().SupportedDiagnostics.Select(static descriptor => descriptor.Id).Order(StringComparer.Ordinal));
