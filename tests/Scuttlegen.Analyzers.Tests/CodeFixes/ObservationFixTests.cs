@@ -134,6 +134,23 @@ public sealed class ObservationFixTests
         Assert.Contains("[Act(\"shop.removed.v2\")]", await application.ReadAsync(CrdtProgram.File), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task An_action_may_have_a_short_alias(int offer)
+    {
+        var application = CrdtProgram.Of(
+            $"using Off = Removed; {Shop} static class Uses {{ public static void Go(Shops store) => store.Dispatch(new Off(\"tea\")); }}",
+            """
+            await using var store = await Shops.OpenAsync();
+            store.Dispatch(new Added("tea"));
+            Uses.Go(store);
+            return store.State.Cart.Items.ToString();
+            """);
+        await ApplyAsync(application, offer);
+        Assert.Equal("[]", await application.RunAsync());
+    }
+
     [Fact]
     public async Task A_log_of_the_old_action_replays_as_it_did()
     {

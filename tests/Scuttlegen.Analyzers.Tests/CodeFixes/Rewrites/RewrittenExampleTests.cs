@@ -27,7 +27,7 @@ public sealed partial class RewrittenExampleTests
         var trial = new Trial(Application.AllFixes.Single(one => one.GetType().Name == fix), rule, row < RunningExamples.All.Length);
         var verdict = VerdictOf(await original.FindErrorsAndFindingsAsync());
         await trial.CheckAsync("no rewrite", original);
-        Assert.True(trial.Declined == 0, $"{fix} has no offer for the example.");
+        Assert.True(trial is { Tried: 1, Declined: 0 }, $"{fix} has no finding or no offer for the example.");
 
         foreach (var (rewrites, random) in ListCombinations(row, runs: row < RunningExamples.All.Length))
         {

@@ -62,18 +62,6 @@ internal static class RunningExamples
             """,
             "ImmutableArray<int> Cents", "store.Dispatch(new Act([5]));"),
         Of(
-            nameof(AddRangeFix), "SCUT4015", "S(ORSet<int> M);",
-            """
-            [Reducer]
-            public static S On(S s, Act a, ReplayContext c)
-            {
-                var first = 7;
-                foreach (var id in a.Ids) s = s with { M = s.M.Add(first, c) };
-                return s;
-            }
-            """,
-            "ImmutableArray<int> Ids", "store.Dispatch(new Act([5]));"),
-        Of(
             nameof(CopyFix), "CS8852",
             """
             S(ImmutableList<Todo> M) { public static S Initial => new S(ImmutableList<Todo>.Empty); }
