@@ -32,11 +32,16 @@ public sealed class AddRangeFix() : SinkFix(RuleIds.DotCollision)
         var arguments = add.Arguments.Take(add.Arguments.Count - 1).Select(static key => $"{key}, ");
         var range = $"{add.Receiver}.AddRange({string.Concat(arguments)}{ElementsOf(loop, element)}, {context})";
         var replacement = statement.ReplaceNode(sink, SyntaxFactory.ParseExpression(range).WithTriviaFrom(sink));
-        var edit = new NodeEdit(loop, old => replacement.WithTriviaFrom(old))
+        var edit = new NodeEdit(loop, old => replacement.WithTriviaFrom(old).WithLeadingTrivia(TriviaAbove(loop, statement)))
             .With(TypeReference.CrdtExtensions(sink.SpanStart, model))
             .With(TypeReference.At(sink.SpanStart, "System.Linq", "Enumerable", model));
         yield return new Offer(Title, "Scuttlegen.AddRange", FixKind.NeedsChoice, [edit]) { MustCompile = ["AddRange"] };
     }
+
+    /// <summary>What stood above the loop, and then the comments above its statement.</summary>
+    private static SyntaxTriviaList TriviaAbove(ForEachStatementSyntax loop, StatementSyntax statement) => loop.GetLeadingTrivia().AddRange(
+        statement.GetLeadingTrivia().Where(static trivia => trivia.IsKind(SyntaxKind.SingleLineCommentTrivia))
+            .SelectMany(comment => new[] { comment, Layout.NewLineOf(loop.SyntaxTree.GetRoot()), Layout.IndentationOf(loop) }));
 
     /// <summary>The loop whose whole body the statement is.</summary>
     private static ForEachStatementSyntax? LoopOf(StatementSyntax statement) =>
@@ -60,6 +65,9 @@ public sealed class AddRangeFix() : SinkFix(RuleIds.DotCollision)
             copy.Arguments.Count(static argument => argument.ArgumentKind == ArgumentKind.Explicit) > 1,
         IInvocationOperation call => call.TargetMethod.Name is not ("Add" or "Update" or "From"),
         IObjectCreationOperation creation => creation.Arguments.Count(static given => given.Value is not IMemberReferenceOperation) > 1,
+
+        // It could throw for an empty loop.
+        IPropertyReferenceOperation { Property.IsIndexer: true } or IArrayElementReferenceOperation => true,
         IConditionalOperation or ISwitchExpressionOperation => true,
         _ => false,
     };

@@ -37,6 +37,10 @@ internal static class UnseenText
         return true;
     }
 
+    public static IEnumerable<string> InactiveCodeOf(SyntaxNode root) => root.DescendantTrivia(static node => node.ContainsDirectives)
+        .Where(static trivia => trivia.IsKind(SyntaxKind.DisabledTextTrivia))
+        .Select(static trivia => trivia.ToString());
+
     private static bool IsKept(SyntaxNode before, SyntaxNode after)
     {
         var left = PiecesOf(after).ToLookup(static piece => piece, StringComparer.Ordinal);
@@ -49,10 +53,6 @@ internal static class UnseenText
         .SelectMany(static trivia => trivia.ToFullString().Split('\n'))
         .Select(static line => line.Trim())
         .Where(static line => line.Length > 0);
-
-    private static IEnumerable<string> InactiveCodeOf(SyntaxNode root) => root.DescendantTrivia(static node => node.ContainsDirectives)
-        .Where(static trivia => trivia.IsKind(SyntaxKind.DisabledTextTrivia))
-        .Select(static trivia => trivia.ToString());
 
     private static IEnumerable<string> NamesDeclaredAround(TextSpan change, SyntaxNode root) => root.DescendantNodes(change)
         .Select(static node => node switch

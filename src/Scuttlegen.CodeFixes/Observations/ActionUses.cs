@@ -10,15 +10,16 @@ internal sealed class ActionUses
 {
     private readonly string? _id;
 
+    // The name of the action, and its aliases.
+    private readonly List<string> _names;
+
     private ActionUses(INamedTypeSymbol action, RecordDeclarationSyntax declaration, SemanticModel model)
     {
         Action = action;
         Declaration = declaration;
         Model = model;
         _id = action.GetDocumentationCommentId();
-
-        // A 'new(…)' in a dispatch names no type.
-        Words = [action.Name, "Dispatch", .. Parameters.Select(static parameter => parameter.Identifier.ValueText)];
+        _names = [action.Name];
     }
 
     public INamedTypeSymbol Action { get; }
@@ -30,8 +31,8 @@ internal sealed class ActionUses
 
     public SeparatedSyntaxList<ParameterSyntax> Parameters => Declaration.ParameterList?.Parameters ?? default;
 
-    /// <summary>Each file that uses the action has one of these words.</summary>
-    public List<string> Words { get; }
+    /// <summary>Each file that uses the action has one of these words. A <c>new(…)</c> in a dispatch names no type.</summary>
+    public string[] Words => [.. _names, "Dispatch", .. Parameters.Select(static parameter => parameter.Identifier.ValueText)];
 
     /// <summary>The reducers, guards and hooks that take the action.</summary>
     public List<(MethodDeclarationSyntax Method, SemanticModel Model)> Handlers { get; } = [];
@@ -41,7 +42,7 @@ internal sealed class ActionUses
     /// <summary>The places that name a member of the action.</summary>
     public List<SimpleNameSyntax> MemberUses { get; } = [];
 
-    /// <summary>Whether other code names the type, such as a pattern. It would overlook a new action.</summary>
+    /// <summary>Whether other code names the type, such as a pattern or inactive code. It would overlook a new action.</summary>
     public bool HasOtherUses { get; private set; }
 
     /// <summary>Returns <see langword="null"/> unless the action is a record with one declaration in this solution.</summary>
@@ -59,8 +60,8 @@ internal sealed class ActionUses
             var compilation = await solution.GetProject(id)!.GetCompilationAsync(cancellation).ConfigureAwait(false);
             if (compilation is null)
                 continue;
-            uses.Words.AddRange(References.FilesWith(compilation, cancellation, action.Name).SelectMany(uses.AliasesIn));
-            foreach (var model in References.FilesWith(compilation, cancellation, [.. uses.Words]))
+            uses._names.AddRange(References.FilesWith(compilation, cancellation, action.Name).SelectMany(uses.AliasesIn));
+            foreach (var model in References.FilesWith(compilation, cancellation, uses.Words))
                 uses.Read(model, cancellation);
         }
 
@@ -84,11 +85,13 @@ internal sealed class ActionUses
 
     private void Read(SemanticModel model, CancellationToken cancellation)
     {
-        foreach (var node in model.SyntaxTree.GetRoot(cancellation).DescendantNodes())
+        var (root, words) = (model.SyntaxTree.GetRoot(cancellation), Words);
+        HasOtherUses |= UnseenText.InactiveCodeOf(root).Any(code => _names.Exists(code.Contains));
+        foreach (var node in root.DescendantNodes())
         {
             if (node is BaseObjectCreationExpressionSyntax && IsAction(model.GetTypeInfo(node, cancellation).Type))
                 ReadCreation(model.GetOperation(node, cancellation));
-            else if (node is SimpleNameSyntax name && Words.Contains(name.Identifier.ValueText))
+            else if (node is SimpleNameSyntax name && words.Contains(name.Identifier.ValueText))
                 ReadName(name, model, cancellation);
         }
     }

@@ -17,8 +17,10 @@ internal static class BeforeWrite
             return false;
         var isChecked = uses.HasHandler(Attributes.Guard) || uses.HasHandler(Attributes.Admission) || uses.HasHandler(Attributes.Verifier)
             || IsInBranch(body) || earlier.Exists(static step => step is IReturnOperation or IThrowOperation);
-        return !isChecked || !(write.Steps.IsEdit || StepsOf(write).Any(MayThrow));
+        return !isChecked || !MayThrow(write);
     }
+
+    public static bool MayThrow(ObservedWrite write) => write.Steps.IsEdit || StepsOf(write).Any(MayThrow);
 
     private static IOperation RootOf(IOperation step) => step.Parent is null ? step : RootOf(step.Parent);
 

@@ -16,6 +16,9 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
     /// <summary>Whether the dispatcher is a simulated network, which takes a lambda through an extension method.</summary>
     public bool IsSimulated { get; private init; }
 
+    /// <summary>Whether the call answers a reducer's exception with a refusal, so that its caller expects none.</summary>
+    public bool ReturnsRefusal { get; private init; }
+
     /// <summary>Returns <see langword="null"/> if the state is unknown there, or if earlier actions of a group would change it.</summary>
     public static DispatchSite? Of(IObjectCreationOperation creation)
     {
@@ -33,7 +36,7 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
 
         // These take no lambda.
         if (call.TargetMethod.Name is "CanDispatch" or "TryDispatchAsync")
-            return CurrentStateOf(store) is { } current ? new(current, root) : null;
+            return CurrentStateOf(store) is { } current ? new(current, root) { ReturnsRefusal = true } : null;
         var free = StateNames.FirstOrDefault(name => creation.SemanticModel!.LookupSymbols(creation.Syntax.SpanStart, name: name).IsEmpty);
         var isSimulated = store.Type!.Name == "SimulatedNetwork";
         return IsDispatch(call) && free is not null ? new(free, root, NeedsLambda: true) { IsSimulated = isSimulated } : null;

@@ -172,6 +172,8 @@ internal sealed class ObservingAction
     {
         if (DispatchSite.Of(creation) is not { } site || _members.ToArguments(creation, site) is not { } arguments)
             return null;
+        if (site.ReturnsRefusal && _writes.Exists(BeforeWrite.MayThrow))
+            return null;
         var created = $"new {QualifierAt(creation.Syntax, creation.SemanticModel!)}{action}({arguments})";
         var code = site.NeedsLambda ? $"{site.State} => {created}" : created;
         var edit = new NodeEdit(creation.Syntax, current => ParseExpression(code).WithTriviaFrom(current));

@@ -42,6 +42,10 @@ internal sealed class ObservingMembers
             return null;
         var written = creation.Arguments.Where(static argument => argument.ArgumentKind == ArgumentKind.Explicit)
             .ToDictionary(static argument => argument.Parameter!.Name, static argument => argument.Written()!);
+
+        // The arguments may change places.
+        if (written.Values.Count(static argument => !CanRepeat(argument.Expression)) > 1)
+            return null;
         var hasNames = written.Values.Any(static argument => argument.NameColon is not null);
         var taken = new HashSet<string>();
         var arguments = _kept.Select(static member => member.Identifier.ValueText).Where(written.ContainsKey)

@@ -187,6 +187,9 @@ public sealed class ObservationFixTests
     [InlineData("static Removed Make() => new(\"tea\");", 0)]
     [InlineData("static void Both(Shops store) => store.Dispatch(new Added(\"tea\"), new Removed(\"tea\"));", 0)]
     [InlineData("static async Task Late(Shops store, Task<string> item) => store.Dispatch(new Removed(await item));", 0)]
+    [InlineData("static void Next(Shops store, System.Collections.Generic.Queue<string> all) "
+        + "=> store.Dispatch(new Removed(all.Dequeue(), all.Dequeue()));", 0)]
+    [InlineData("\n#if !DEBUG\n[Guard] public static bool May(Shop shop, Removed action) => false;\n#endif\n", 1)]
     [InlineData("static bool IsRemoval(object action) => action is Removed;", 1)]
     public async Task No_offer_leaves_a_use_behind(string member, int offers)
     {
@@ -206,6 +209,19 @@ public sealed class ObservationFixTests
                 .Replace("[Guard]", "", StringComparison.Ordinal)
                 .Replace("Removed action) => action.By", "string by) => by", StringComparison.Ordinal)
             + $"static class Uses {{ static void Go(Shops store, string {variable}) => store.Dispatch(new Removed({variable})); }}");
+        Assert.Equal(offers, (await application.OffersAsync(Rule)).Count);
+    }
+
+    [Theory]
+    [InlineData("Dispatch", 2)]
+    [InlineData("TryDispatchAsync", 0)]
+    public async Task A_call_that_returns_a_refusal_gets_no_observation_that_throws(string call, int offers)
+    {
+        var application = CrdtProgram.Of(
+            Shop.Replace("Remove(action.Item)", "Remove(action.Item.Substring(1))", StringComparison.Ordinal)
+                .Replace("[Guard]", "", StringComparison.Ordinal)
+                .Replace("Removed action) => action.By", "string by) => by", StringComparison.Ordinal)
+            + $"static class Uses {{ static object Go(Shops store) => store.{call}(new Removed(\"\")); }}");
         Assert.Equal(offers, (await application.OffersAsync(Rule)).Count);
     }
 

@@ -15,14 +15,14 @@ internal static class RunningExamples
             [Reducer] public static S On(S s, Put a, ReplayContext c) => s with { M = s.M.Add("red", c) };
             [Reducer] public static S Off(S s, Act a, ReplayContext c) => s with { M = s.M.Remove(a.Key, c) };
             """,
-            "string Key", "store.Dispatch(new Act(\" red\"));"),
+            "string Key", "_ = await store.TryDispatchAsync(new Act(\" red\"));"),
         Of(
             nameof(ObservationFix), "SCUT4010", "S(ORSet<decimal> M);",
             """
             [Reducer] public static S On(S s, Put a, ReplayContext c) => s with { M = s.M.Add(0.05m, c) };
             [Reducer] public static S Off(S s, Act a, ReplayContext c) => s with { M = s.M.Remove(a.Key / 100, c) };
             """,
-            "decimal Key", "_ = await store.TryDispatchAsync(new Act(5));"),
+            "decimal Key", "store.Dispatch(new Act(5));"),
         Of(
             nameof(ObservationFix), "SCUT4010", "S(ReplicatedList<string> M) { public bool Has(int key) => key < M.Count; }",
             """
