@@ -72,7 +72,7 @@ public sealed class ReleasedDepotTests(PostgreSqlServer server)
         }
 
         var last = await peers.StartHostAsync(outer);
-        var shown = await DepotBackup.WhenShownAsync((object)last, DepotBackup.Settled("b2", left));
+        var shown = await DescribeSettledAsync((object)last, DepotBackup.Settled("b2", left));
         Assert.Equal(
             from room in Site.Rooms
             from each in new[] { "a1", "a2", "b1", "b2" }.Index()
@@ -91,7 +91,7 @@ public sealed class ReleasedDepotTests(PostgreSqlServer server)
         await device.RunAsync("work");
         await host.RenameAsync(Site.PlainRoom, "Renamed");
         await host.FillAsync(Site.PlainRoom);
-        var hosted = await DepotBackup.WhenShownAsync((object)host, [.. DepotBackup.Settled("Accepted", left: 8), "Renamed"]);
+        var hosted = await DescribeSettledAsync((object)host, [.. DepotBackup.Settled("Accepted", left: 8), "Renamed"]);
         await device.WhenCoveredAsync(Site.PlainRoom, 10);
 
         string[] expected =
@@ -102,6 +102,13 @@ public sealed class ReleasedDepotTests(PostgreSqlServer server)
         string[] shown = [];
         await DepotBackup.UntilAsync(
             async () => !expected.Except(shown = await device.DescribeAsync()).Any(), () => string.Join('\n', shown));
+    }
+
+    /// <summary>A host reads its rooms before its database. So the description that first has a row may have older rooms.</summary>
+    private static async Task<string[]> DescribeSettledAsync(dynamic host, IEnumerable<string> lines)
+    {
+        await DepotBackup.WhenShownAsync((object)host, lines);
+        return await host.DescribeAsync();
     }
 
     /// <param name="path">The path of the backup and of its text, without the extension.</param>

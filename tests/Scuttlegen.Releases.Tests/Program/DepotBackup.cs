@@ -51,9 +51,7 @@ public static class DepotBackup
     {
         string[] shown = [];
         await UntilAsync(async () => FindMissing(shown = await host.DescribeAsync()) is null, Describe);
-
-        // The host reads its rooms before its database. So the lines of the rooms may be older than a row that was awaited.
-        return await host.DescribeAsync();
+        return shown;
 
         string? FindMissing(string[] all) => lines.FirstOrDefault(part => !all.Any(line => line.Contains(part, StringComparison.Ordinal)));
 
