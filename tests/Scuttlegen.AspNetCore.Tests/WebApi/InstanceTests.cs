@@ -121,7 +121,7 @@ public sealed class InstanceTests : IDisposable
             for (var i = 0; i < 3; i++) services.GetRequiredService<NotesStore>().Dispatch(new NoteWritten("note"));
         }
 
-        Assert.Equal(1, _log.Count(LogLevel.Warning, "3 updates may exist only on this disk"));
+        Assert.Equal(1, _log.Count(LogLevel.Warning, "(3) may exist only on this disk"));
     }
 
     private static async Task<HealthStatus> CheckAsync(ServiceProvider services) =>

@@ -118,7 +118,7 @@ internal static partial class StoreLog
     [LoggerMessage(
         1126,
         LogLevel.Warning,
-        "{Count} updates may exist only on this disk: no peer or archive has confirmed them. Keep it, and open the store again.")]
+        "Some updates ({Count}) may exist only on this disk: no peer or archive has confirmed them. Keep it, and open the store again.")]
     public static partial void ClosedWithPending(this ILogger logger, int count);
 
     [LoggerMessage(
