@@ -1,7 +1,7 @@
 namespace Scuttlegen.Ed25519;
 
 /// <summary>
-/// A key file cannot be used: other users can read it, it is damaged, or it is not a key file. The message says what to do.
+/// A key file cannot be used: other users can read it, it is damaged, or it is not a key file.
 /// </summary>
 public sealed class KeyFileException : IOException
 {

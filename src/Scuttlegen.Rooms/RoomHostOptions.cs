@@ -18,13 +18,13 @@ public sealed record RoomHostOptions
     /// <summary>
     /// How long a room keeps its past updates. Later, host and devices delete them, and the copies in <c>RoomDecision</c>. That can take a
     /// quarter longer, or two weeks at most. The state stays. It needs <see cref="Checkpoints"/>, and <see cref="StoreOptions.Cuts"/> take
-    /// its place if they are set. Default <see langword="null"/> (the host keeps them until you compact the log).
+    /// its place if they are set. Default <see langword="null"/> (the host keeps them until you compact the log); at least one day.
     /// </summary>
     public TimeSpan? KeepHistory { get; init; }
 
     /// <summary>
     /// How long <c>RoomDecision</c> keeps at least the key of a decision whose update is pruned. Set it above the age of the oldest backup
-    /// that you may restore, or that restore books orders twice. Default <see langword="null"/> (for ever).
+    /// that you may restore, or that restore books orders twice. Default <see langword="null"/> (for ever); at least one day.
     /// </summary>
     public TimeSpan? KeepDecisionKeys { get; init; }
 

@@ -1,8 +1,7 @@
 namespace Scuttlegen.Testing;
 
 /// <summary>
-/// A type breaks a law. The message shows the values for which it does, and the seed that repeats the case. Every test framework reports
-/// the exception as a failed test.
+/// A type breaks a law. The message shows the values for which it does, and the seed that repeats the case.
 /// </summary>
 public sealed class CrdtLawException : Exception
 {

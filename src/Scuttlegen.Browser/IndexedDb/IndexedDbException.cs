@@ -1,6 +1,6 @@
 namespace Scuttlegen.Browser;
 
-/// <summary>A store's database in the browser cannot be opened, read or written. The message says what to do.</summary>
+/// <summary>A store's database in the browser cannot be opened, read or written.</summary>
 public sealed class IndexedDbException : IOException
 {
     /// <summary>Creates the exception.</summary>

@@ -1,8 +1,7 @@
 namespace Scuttlegen.Testing;
 
 /// <summary>
-/// A simulated application has failed. The message holds the shortest story that was found, and the code of a test that repeats it. Every
-/// test framework reports the exception as a failed test.
+/// A simulated application has failed. The message holds the shortest story that was found, and the code of a test that repeats it.
 /// </summary>
 public sealed class SimulationException : Exception
 {

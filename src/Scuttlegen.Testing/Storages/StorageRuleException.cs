@@ -1,7 +1,7 @@
 namespace Scuttlegen.Testing;
 
 /// <summary>
-/// A storage breaks a rule. The message says what happened, and what to do. Every test framework reports the exception as a failed test.
+/// A storage breaks a rule. The message says what happened, and what to do.
 /// </summary>
 public sealed class StorageRuleException : Exception
 {

@@ -45,7 +45,10 @@ public sealed record TransportConnected : StoreEvent
     public override string Message => "The transport is connected.";
 }
 
-/// <summary>The transport cannot reach its medium. It keeps trying, and actions can still be dispatched.</summary>
+/// <summary>
+/// The transport cannot reach its medium. It keeps trying, and actions can still be dispatched. Logged as information if this peer only
+/// waits for others to connect.
+/// </summary>
 /// <param name="Reason">A sentence that says what failed.</param>
 public sealed record TransportDisconnected(string Reason) : StoreEvent
 {

@@ -83,7 +83,7 @@ public sealed class HistoryHaltedException : InvalidOperationException
 
 /// <summary>
 /// The process died during the replay when the store was last opened, so the store was now opened without replay
-/// (<see cref="StoreOptions.ReplayAfterCrash"/>).
+/// (<see cref="StoreOptions.ReplayAfterCrash"/>). It is not thrown, but is the reason of <see cref="HistoryHalted"/>.
 /// </summary>
 public sealed class ReplayCrashedException : InvalidOperationException
 {
