@@ -33,8 +33,8 @@ public sealed class RuleTable
             """
             # Rules
 
-            Each page begins with the wrong code, the right code and the reason. Severities are those without a preset, of the
-            strict one, and of the relaxed one: [how to choose](../reference/analyzers.md#severities-and-presets).
+            Each page begins with the wrong code, the right code and the reason. Severities are those of the newest check level,
+            without and with [a preset](../reference/analyzers.md#severities-and-presets).
 
             """);
         foreach (var (family, title) in Families)
@@ -43,12 +43,24 @@ public sealed class RuleTable
             foreach (var rule in AllRules.Descriptors.Where(rule => rule.Id[4] == family))
             {
                 var fix = AllRules.HasFix(rule.Id) ? "yes" : "";
-                text.Append(CultureInfo.InvariantCulture, $"| [{rule.Id}]({rule.Id}.md) | {Title(rule)} | {Word(rule.DefaultSeverity)} | {Presets.Strict(rule)} | {Presets.Relaxed(rule)} | {fix} |\n");
+                string[] ofPresets = [Word(rule.DefaultSeverity), Presets.Strict(rule), Presets.Relaxed(rule)];
+                var severities = string.Join(" | ", ofPresets.Select(severity => SeverityOfCheckLevel(rule.Id) ?? severity));
+                text.Append(CultureInfo.InvariantCulture, $"| [{rule.Id}]({rule.Id}.md) | {Title(rule)} | {severities} | {fix} |\n");
             }
         }
 
         Repository.Match("docs/rules/README.md", text.ToString());
     }
+
+    /// <summary>The severity with the newest check level, which wins over the presets. Null if the level leaves the rule alone.</summary>
+    private static string? SeverityOfCheckLevel(string id) => id switch
+    {
+        RuleIds.NewFinding => null,
+        RuleIds.RuntimeVersion => "error",
+        _ when SelfRaising.Contains(id) => "error/warning",
+        _ when ErrorsOfLevel.Values.Any(ids => ids.Contains(id)) => "error",
+        _ => null,
+    };
 
     [Theory]
     [InlineData("Strict")]
