@@ -55,8 +55,7 @@ internal sealed class FluxorBridge<TStore, [DynamicallyAccessedMembers(Dynamical
     {
         if (_actions.Contains(action.GetType()))
         {
-            var gossiped = action as IGossipAction
-                ?? throw new NotSupportedException($"{action.GetType()} is a local action. Pass it to {typeof(TStore).Name}.Dispatch.");
+            var gossiped = (IGossipAction)action;
             if (!_opening.IsCompleted) throw new InvalidOperationException($"{typeof(TStore).Name} was replaced, and is not open yet.");
             StoreGroupExtensions.Dispatch(_opening.GetAwaiter().GetResult(), new[] { gossiped });
         }

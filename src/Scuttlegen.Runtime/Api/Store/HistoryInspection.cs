@@ -95,7 +95,7 @@ public abstract class HistoryInspection
     /// <see langword="null"/> if the state's type has no canonical form, that is, cannot be encoded as bytes. Then use
     /// <see cref="StateAfter"/>.
     /// </returns>
-    /// <exception cref="Wire.WireFormatException">This state has no canonical form: one of its strings holds a lone surrogate.</exception>
+    /// <exception cref="Wire.WireFormatException">A value has no encoding, such as a URI that is a file path.</exception>
     public abstract EncodedValue? EncodeStateAfter(int count);
 
     /// <summary>The state after the first <paramref name="count"/> updates.</summary>
@@ -106,7 +106,7 @@ public abstract class HistoryInspection
     /// update changes, even if some reducers are not deterministic.
     /// </summary>
     /// <returns><see langword="null"/> if the state's type has no canonical form.</returns>
-    /// <exception cref="Wire.WireFormatException">A state has no canonical form: one of its strings holds a lone surrogate.</exception>
+    /// <exception cref="Wire.WireFormatException">A value has no encoding, such as a URI that is a file path.</exception>
     public abstract (EncodedValue Before, EncodedValue After)? EncodeStep(int index);
 
     /// <summary>The actions of an update. Empty for local actions, and if this peer ignores the update.</summary>

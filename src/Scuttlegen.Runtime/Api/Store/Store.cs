@@ -80,7 +80,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     /// The SHA-256 of the state's canonical bytes, without local slices, in lower-case hexadecimal digits; <see langword="null"/> if the
     /// state's type has no canonical form (rule SCUT4001).
     /// </returns>
-    /// <exception cref="Wire.WireFormatException">This state has no canonical form: one of its strings holds a lone surrogate.</exception>
+    /// <exception cref="Wire.WireFormatException">A value has no encoding, such as a URI that is a file path.</exception>
     /// <exception cref="InsufficientExecutionStackException">The state is nested too deeply.</exception>
     public string? ComputeStateHash() =>
         _driver.Table.HasStateCodec ? StateHash.Of(_driver.Table, State).ToString() : null;

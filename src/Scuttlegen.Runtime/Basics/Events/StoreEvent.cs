@@ -288,7 +288,7 @@ public sealed record DivergenceDetected(Source Peer, ulong StateHash, ulong Peer
 /// The current state cannot be hashed. So other peers cannot compare it with theirs, and would not notice a divergence. The store tries
 /// again with later states, but raises this event only once.
 /// </summary>
-/// <param name="Reason">The reason, for example text with a lone surrogate, or nesting that is too deep for the stack.</param>
+/// <param name="Reason">The reason, for example a value without an encoding, or nesting that is too deep for the stack.</param>
 public sealed record StateNotHashed(Exception Reason) : StoreEvent
 {
     /// <inheritdoc/>

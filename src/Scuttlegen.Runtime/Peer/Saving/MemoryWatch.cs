@@ -50,7 +50,7 @@ internal sealed class MemoryWatch<TState>(Replica<TState> replica, ILogger logge
         if (!replica.Table.UnloadsHistory) return "It has an authority. Set ScuttlegenCheckLevel to 0.9.";
         if (!_timeline.Memory.IsUnloading) return "Its storage cannot find single updates. Use UseSqlite with a file for each store.";
         if (_timeline.Halt is not null) return "Its history is halted. Remove the cause, and open the store again.";
-        if (_timeline.Decoder.Verifier.ReadsFeeds) return "A verifier reads earlier updates. Use a guard instead, or compact the log.";
+        if (_timeline.Decoder.Verifier.ReadsFeeds) return "A verifier reads earlier updates. Use a guard instead.";
         if (_timeline.Decoder.Locked.Count > 0) return "A room key is missing. Add it.";
         if (replica.Order?.Unreadable is not null) return "It cannot read an accepted update. Upgrade the application.";
         return replica.Order is null

@@ -313,7 +313,7 @@ public abstract class ReplayTable<TState>
     /// updates led to them. Only called if <see cref="HasStateCodec"/> is <see langword="true"/>. A state may have any size, so the buffer
     /// of <paramref name="writer"/> must be able to grow.
     /// </summary>
-    /// <exception cref="WireFormatException">A string of the state holds a lone surrogate.</exception>
+    /// <exception cref="WireFormatException">A value of the state has no encoding.</exception>
     /// <exception cref="InsufficientExecutionStackException">The state is nested too deep.</exception>
     public virtual void WriteState(TState state, ref CborWriter writer) =>
         throw new NotSupportedException("States of this store cannot be encoded, because their type has no canonical form.");

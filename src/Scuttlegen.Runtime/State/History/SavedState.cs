@@ -31,7 +31,7 @@ internal sealed record SavedState<TState>(TState State, SavedLog Log)
     /// saved.
     /// </param>
     /// <returns>The bytes; empty if the state cannot be saved.</returns>
-    /// <exception cref="WireFormatException">A string of the state holds a lone surrogate.</exception>
+    /// <exception cref="WireFormatException">A value of the state has no encoding.</exception>
     public byte[] ToBytes(ReplayTable<TState> table, ChainHash build, out string? loss)
     {
         using var buffer = new GrowingBuffer();
