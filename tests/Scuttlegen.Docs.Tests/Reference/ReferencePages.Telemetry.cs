@@ -24,7 +24,8 @@ public sealed partial class ReferencePages
             "Metrics",
             """
             All are in the meter `Scuttlegen` (`StoreTelemetry.MeterName`). Those of a host begin with `scuttlegen.rooms`, and have the
-            attribute `scuttlegen.rooms.state`. The others have `scuttlegen.store.name`, and the rooms of a store count together.
+            attribute `scuttlegen.rooms.state`. The others have `scuttlegen.store.name`, and add up the rooms of a store.
+            Gauges in seconds take their maximum instead.
             Most metrics are read when they are collected, so they cost nothing in between.
             """);
         page.Table(["metric", "kind", "unit", "what it measures", "name in Prometheus"], Instruments().Select(static metric => new[]
@@ -37,6 +38,7 @@ public sealed partial class ReferencePages
             | attribute | values |
             | --- | --- |
             | `scuttlegen.store.problem` | the [problems](../how-to/operate.md#alarms) of a store |
+            | `scuttlegen.sync.phase` | the [phases](../how-to/sync-status.md#phases) |
             | `scuttlegen.rooms.state` | the name of the type of the rooms' state |
             | `scuttlegen.event.name` | the names of [events](events.md) |
             | `error.type` | the [reasons of `FrameRefused`](events.md#reasons-of-framerefused) |
@@ -58,7 +60,7 @@ public sealed partial class ReferencePages
         page.Section(
             "Log messages",
             """
-            The ids never change. Messages of a store have the category `Scuttlegen.` and its name; the others have that of their package.
+            The ids never change. Messages of a store have the category `Scuttlegen.` and its name; the others have that of a package.
             On a host of rooms, a store's messages begin with the name of its room, which is also the value `Room` of their scope.
             [Events](events.md) are logged too, and their page has their ids.
             """);
