@@ -20,7 +20,8 @@ internal sealed record FlowContext(Compilation Compilation, Bodies Bodies, CallG
 
     public ActionCollections Collections { get; } = new(Compilation, Pass);
 
-    public TypeReach Reach => field ??= new(Bodies, Types, Calls.Dispatch, Collections, ReadsLibraries ? Apis.Libraries.Objects : null);
+    public TypeReach Reach => field ??= new(
+        Bodies, Types, Calls.Dispatch, Collections, ReadsLibraries ? Apis.Libraries.Objects : null, Apis, Pass);
 
     public StaticClosures Closures => field ??= new(Bodies, Apis);
 

@@ -10,7 +10,8 @@ namespace Scuttlegen.Analyzers.Flow;
 /// Whether an object of one type can lead to one of another. Paths of objects are folded, so what a static holds may look like what a local
 /// object holds beside it; their types tell them apart.
 /// </summary>
-internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatch, ActionCollections collections, LibraryObjects? library)
+internal sealed class TypeReach(
+    Bodies bodies, FlowTypes types, Dispatch dispatch, ActionCollections collections, LibraryObjects? library, Apis apis, Values.Pass pass)
 {
     private readonly ConcurrentDictionary<(Sym, Sym, bool), bool> _known = new();
 
@@ -20,7 +21,8 @@ internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatc
     /// <param name="api">What changes something.</param>
     /// <param name="isEmpty">Whether the immutable collections in it are known to be empty.</param>
     public bool CanChange(ITypeSymbol? from, ISymbol api, bool isEmpty) => from is null || ChangedBy(api) is not { } changed
-        || CanLeadTo(from, changed, isEmpty);
+        || CanLeadTo(from, changed, isEmpty)
+        || (ChangesArgument(api) && pass.Includes(9));
 
     /// <summary>Whether an object can be, or lead to, one of the changed type.</summary>
     public bool CanLeadTo(ITypeSymbol from, ITypeSymbol changed, bool isEmpty = false) =>
@@ -29,6 +31,10 @@ internal sealed class TypeReach(Bodies bodies, FlowTypes types, Dispatch dispatc
     /// <summary>Whether <paramref name="api"/> changes an object of this very type, and not one that the object holds.</summary>
     public static bool ChangesDirectly(ITypeSymbol? type, ISymbol api) =>
         type is not null && (ChangedBy(api) ?? api.ContainingType) is { } changed && IsOrInherits(type, changed);
+
+    /// <summary>Whether a method of an object writes to an argument, as <c>CopyTo</c> does. Its own class then says nothing.</summary>
+    private bool ChangesArgument(ISymbol api) => api is IMethodSymbol { IsStatic: false } method
+        && (method.Name == "CopyTo" || apis.FlowOf(method)?.Mutated.Any(static position => position > 0) == true);
 
     /// <summary>The type of the object that a member changes.</summary>
     private static ITypeSymbol? ChangedBy(ISymbol api) => api switch
