@@ -21,7 +21,7 @@ internal sealed partial class NatsArchive
         {
             _download?.NoteWanted();
             if (_cut is not { HasSnapshot: true } cut) return default;
-            var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
             if (_download?.IsOf(cut.Upload, stream.Info.Created) != true)
                 _download = await BeginDownloadAsync(stream, cut, cancel).ConfigureAwait(false);
             if (_download is not { } download) return default;
@@ -36,7 +36,7 @@ internal sealed partial class NatsArchive
             if (_cut.Position == 0 || !await EraseStrayPartsAsync(jetStream, cancel).ConfigureAwait(false)) return false;
             _cut = _cut with { HasStrayParts = false };
             if (!_cut.HoldsCovered) return true;
-            var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
             var removed = _cut with { HoldsCovered = false, Deletions = LastLook.DeletionsOf(stream.Info) };
             return await PublishAsync(jetStream, removed, cancel).ConfigureAwait(false);
         }, cancellationToken).ConfigureAwait(false);
@@ -103,7 +103,7 @@ internal sealed partial class NatsArchive
         NatsJSContext jetStream, CutMessage cut, CancellationToken cancel)
     {
         var request = new StreamInfoRequest { SubjectsFilter = _subjects.OfUpload(cut.Upload) };
-        var stream = await jetStream.GetStreamAsync(_subjects.Stream, request, cancel).ConfigureAwait(false);
+        var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel, request).ConfigureAwait(false);
         var record = await ReadRecordAsync(stream, cut.Upload, cut.RecordParts, cancel).ConfigureAwait(false);
         var hasSnapshot = !record.IsEmpty
             && cut.SnapshotParts > 0
@@ -130,7 +130,7 @@ internal sealed partial class NatsArchive
     private async ValueTask<(INatsJSStream Stream, List<ArchivedMessage> Parts)> ListPartsAsync(
         NatsJSContext jetStream, string subjects, CancellationToken cancel)
     {
-        var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+        var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
         return (stream, await ListAsync(stream, subjects, first: 1, cancel).ConfigureAwait(false));
     }
 }

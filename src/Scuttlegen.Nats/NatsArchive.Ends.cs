@@ -79,7 +79,7 @@ internal sealed partial class NatsArchive
 
         // If the server treats the subject as empty although the previous message is there, it takes only a first message.
         if (previous == 0 || conflict.Description != ArchiveErrors.SubjectIsEmpty) return 0;
-        var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+        var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
         if (await SubjectAtAsync(stream, previous, cancel).ConfigureAwait(false) != subject) return 0;
 
         // The client has added to the headers, which cannot be changed once they are sent.

@@ -13,7 +13,7 @@ internal sealed partial class NatsArchive
         var subject = _subjects.Of(feed.Source);
         var (stream, found) = await AskAsync("read", async (_, jetStream, cancel) =>
         {
-            var opened = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            var opened = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
             return (opened, await _requests.GetNextAsync(opened, subject, first, cancel).ConfigureAwait(false));
         }, cancellationToken).ConfigureAwait(false);
         if (found is not { } head) yield break;

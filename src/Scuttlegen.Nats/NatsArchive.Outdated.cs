@@ -101,7 +101,7 @@ internal sealed partial class NatsArchive
     /// <summary>Reads the last cut message, if it is after a position.</summary>
     private async ValueTask<CutMessage?> ReadNewCutAsync(NatsJSContext jetStream, ulong after, CancellationToken cancel)
     {
-        var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+        var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
         var messages = await ListAsync(stream, _subjects.Cut, after + 1, cancel).ConfigureAwait(false);
         return messages is [.., var last] ? CutMessage.Read(last) : null;
     }

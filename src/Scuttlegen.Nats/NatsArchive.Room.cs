@@ -24,7 +24,7 @@ internal sealed partial class NatsArchive
     {
         // Other peers add messages, too. So ask each time, once the stream is half full.
         if (_capacity > 0 && _size + bytes > _capacity / 2)
-            NoteSize(await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancellationToken).ConfigureAwait(false));
+            NoteSize(await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancellationToken).ConfigureAwait(false));
         if (_capacity > 0 && _size + bytes > _capacity) throw ArchiveErrors.StreamIsFull();
         _size += bytes;
     }
@@ -60,7 +60,7 @@ internal sealed partial class NatsArchive
         NatsJSContext jetStream, Shortage shortage, CutUpload upload, IReadOnlyDictionary<Source, ulong> covered, CancellationToken cancel)
     {
         if (_keepsHistory) throw shortage.Error;
-        var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+        var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
         var (missing, replaced, unfinished) = (shortage.Bytes, new List<ulong>(), new List<ArchivedMessage>());
         await foreach (var message in ReadHeadersAsync(stream, _subjects.All, first: 1, cancel).ConfigureAwait(false))
         {

@@ -105,7 +105,7 @@ internal sealed partial class NatsArchive : IArchive
     public ValueTask<ArchiveEntryInfo?> FindAsync(ArchiveEntryInfo feed, ulong sequence, CancellationToken cancellationToken = default) =>
         AskAsync<ArchiveEntryInfo?>("read", async (_, jetStream, cancel) =>
         {
-            var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
 
             // Binary search, because the sequences of a feed rise with the positions. The first entry is tried first: a peer that has
             // nothing of the feed needs that one. If the feed was added twice, either copy is found, and each has all that follows.
@@ -131,7 +131,7 @@ internal sealed partial class NatsArchive : IArchive
         if (beginsWithoutEntries) first = _withoutEntries.Last + 1;
         var reader = await AskAsync("read", async (session, jetStream, cancel) =>
         {
-            var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
             return await ArchiveReader.OpenAsync(stream, _subjects.All, first, hasData: true, _requests, cancel).ConfigureAwait(false);
         }, cancellationToken).ConfigureAwait(false);
 
@@ -175,7 +175,7 @@ internal sealed partial class NatsArchive : IArchive
     public ValueTask<IReadOnlyList<ArchiveEntryInfo>> ListAsync(CancellationToken cancellationToken = default) =>
         AskAsync<IReadOnlyList<ArchiveEntryInfo>>("read", async (_, jetStream, cancel) =>
         {
-            var stream = await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancel).ConfigureAwait(false);
+            var stream = await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancel).ConfigureAwait(false);
             var entries = new List<ArchiveEntryInfo>();
             await foreach (var message in ReadHeadersAsync(stream, _subjects.All, first: 1, cancel).ConfigureAwait(false))
             {
@@ -297,7 +297,7 @@ internal sealed partial class NatsArchive : IArchive
     {
         try
         {
-            return Check(await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancellationToken).ConfigureAwait(false));
+            return Check(await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancellationToken).ConfigureAwait(false));
         }
         catch (NatsJSApiException missing) when (missing.Error.ErrCode == ArchiveErrors.StreamNotFound)
         {
@@ -316,14 +316,14 @@ internal sealed partial class NatsArchive : IArchive
         catch (NatsJSApiException exists) when (exists.Error.ErrCode == ArchiveErrors.StreamNameInUse)
         {
             // Another peer has created it a moment ago.
-            return Check(await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancellationToken).ConfigureAwait(false));
+            return Check(await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancellationToken).ConfigureAwait(false));
         }
     }
 
     /// <summary>Deletes the stream if this peer has created it, and it never stored a message. The next look creates another.</summary>
     private async Task DeleteIfUnusedAsync(NatsJSContext jetStream, CancellationToken cancellationToken)
     {
-        var info = (await jetStream.GetStreamAsync(_subjects.Stream, cancellationToken: cancellationToken).ConfigureAwait(false)).Info;
+        var info = (await StreamLeader.GetStreamAsync(jetStream, _subjects.Stream, cancellationToken).ConfigureAwait(false)).Info;
         if (info.Created == _created && info.State.LastSeq == 0)
             await jetStream.DeleteStreamAsync(_subjects.Stream, cancellationToken).ConfigureAwait(false);
         _created = null;

@@ -52,13 +52,28 @@ public sealed class ArchiveClusterTests
             }
         }
 
+        // A follower that was frozen for seconds calls an election when it wakes. Until that is over, no server takes a write.
         async Task<ArchiveEntryInfo> WriteFeedAsync(ulong entries)
+        {
+            ArchiveEntryInfo? end = null;
+            await NatsServer.UntilAsync(async () => (end = await TryWriteNewFeedAsync(entries)) is not null);
+            return end!.Value;
+        }
+
+        async Task<ArchiveEntryInfo?> TryWriteNewFeedAsync(ulong entries)
         {
             var end = new ArchiveEntryInfo(new Source(PeerId.NewRandom(), 1), 0, 0, 0, 0);
             for (var sequence = 1UL; sequence <= entries; sequence++)
             {
                 end = end with { FirstSequence = sequence, Sequence = sequence };
-                end = end with { Position = await writer.Archive.AppendAsync(new(end, new byte[10_000]), cancel) };
+                try
+                {
+                    end = end with { Position = await writer.Archive.AppendAsync(new(end, new byte[10_000]), cancel) };
+                }
+                catch (ArchiveException failure) when (failure.Problem == ArchiveProblem.Unreachable)
+                {
+                    return null;
+                }
             }
 
             return end;
