@@ -45,7 +45,7 @@ namespace Scuttlegen.Crdt;
 /// </code>
 /// </para>
 /// <para>
-/// <b>The tree grows with every move,</b> by about 450 bytes in memory and 20 bytes on the wire. No move can be dropped, not even one that
+/// <b>The tree grows with every move,</b> by 300 to 500 bytes in memory and 20 bytes on the wire. No move can be dropped, not even one that
 /// a later move has replaced. An earlier move may still arrive, and can change whether any later move creates a cycle.
 /// </para>
 /// <para>
