@@ -44,9 +44,23 @@ internal sealed partial class ArchiveReports(IArchivedStore store, ILogger logge
         if (_entries.Count < MostLogged && _entries.Add(feed.Entry)) EntryNotTaken(logger, feed.Entry.Position, feed.End.Source, feed.Why);
     }
 
+    /// <summary>Says that the store closes although the archive has not confirmed all updates of this peer.</summary>
+    public void NoteUnconfirmed()
+    {
+        // If no other peer was met, the updates are still pending, and the store warns of that.
+        if (store.Joins > 0) ClosedUnarchived(logger);
+    }
+
     [LoggerMessage(1130, LogLevel.Warning, "This peer does not take entry {Position} of the archive, in the feed {Source}: {Reason}.")]
     private static partial void EntryNotTaken(ILogger logger, ulong position, Source source, string reason);
 
     [LoggerMessage(1131, LogLevel.Warning, "The archive now fails for another reason: {Reason}")]
     private static partial void ArchiveStillFails(ILogger logger, string reason);
+
+    [LoggerMessage(
+        1133,
+        LogLevel.Warning,
+        "The store closed before the archive had confirmed its updates, so later peers may miss them. "
+        + "Open it again, and wait for FlushAsync.")]
+    private static partial void ClosedUnarchived(ILogger logger);
 }

@@ -77,6 +77,7 @@ internal sealed partial class Archiver
         }
 
         if (failure is null) return;
+        if (!_store.Read(peer => HasBatches(peer, peer.Self, peer.LastDurable))) _reports.NoteUnconfirmed();
         if (_hasMadeCut && _store.Read(FindUnconfirmedCut) is { } cut)
         {
             _store.Tell(new ArchiveFailed(
