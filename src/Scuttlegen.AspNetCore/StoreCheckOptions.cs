@@ -38,7 +38,7 @@ public sealed record StoreCheckOptions
     public TimeSpan? RestoreTimeout { get; init; }
 
     /// <summary>
-    /// How long the archive may be unreachable before the store is degraded. A cluster of NATS needs some seconds to elect a leader.
+    /// How long the health check ignores an unreachable archive. A cluster of NATS needs some seconds to elect a leader.
     /// Default 0. At least 0.
     /// </summary>
     public TimeSpan ArchiveGracePeriod { get; init; }

@@ -41,7 +41,7 @@ public static class UserStoreExtensions
     }
 
     /// <summary>
-    /// Connects the application's store with those of its users. If it has other transports, too, use this one as one of several:
+    /// Connects the application's store with those of its users. To combine that with other transports, write:
     /// <c>o.UseTransports(o => o.UseNats(url), o => o.UseUserStores&lt;BoardStore&gt;(services))</c>.
     /// </summary>
     /// <typeparam name="TStore">The store.</typeparam>

@@ -18,8 +18,8 @@ public sealed record CutOptions
     /// nothing. The default is 180 days. If the value is zero, peers delete everything that the new compaction covers.
     /// </summary>
     /// <remarks>
-    /// A peer whose disk was copied or restored from a backup may have written updates that no other peer has. They still take effect if
-    /// they arrive before the other peers delete the part of the feed where these updates belong. If they arrive later, they are lost.
+    /// A peer whose disk was copied or restored from a backup may have written updates that no other peer has. These take effect if they
+    /// arrive before the other peers delete that part of the feed. If they arrive later, they are lost.
     /// </remarks>
     public TimeSpan Remember { get; init; } = TimeSpan.FromDays(180);
 
