@@ -23,7 +23,7 @@ done
 if [ "$installs" -eq 1 ] && [ "$quick" -eq 1 ]; then echo "Choose either --all or --quick." >&2; exit 2; fi
 export SCUTTLEGEN_QUICK=$quick
 
-command -v dotnet >/dev/null || { echo "The .NET 10 SDK is missing: see https://dotnet.microsoft.com/download." >&2; exit 1; }
+command -v dotnet >/dev/null || { echo "The .NET 11 SDK is missing: see https://dotnet.microsoft.com/download." >&2; exit 1; }
 
 # All test projects, in the order of eng/test-projects.txt.
 all_projects() {
@@ -58,14 +58,14 @@ if [ "${#projects[@]}" -eq 0 ]; then
   exit 2
 fi
 
-# Prints the tests of a project that also run on the oldest and the newest compiler.
+# Prints the tests of a project that also run on the oldest and the previous compiler.
 tests_for_other_compilers() { awk -v name="$1" '$1 == name { $1 = ""; print }' eng/tests-for-other-compilers.txt; }
 
 # Each of those runs is a further entry of "projects". Its entry of "compilers" is the version of Roslyn.
 if [ "$installs" -eq 1 ]; then
   for project in "${projects[@]}"; do
     if [ -z "$(tests_for_other_compilers "$(basename "$project" .csproj)")" ]; then continue; fi
-    for property in OldestRoslyn NewestRoslyn; do
+    for property in OldestRoslyn PreviousRoslyn; do
       projects+=("$project") kinds+=(computes)
       compilers+=("$(sed -n "s|.*<$property>\(.*\)</$property>.*|\1|p" Directory.Packages.props)")
     done
@@ -298,7 +298,7 @@ if [ "$quick" -eq 1 ]; then
   echo "This quick run took $SECONDS s. It left out the following, which ./test.sh --all runs:"
   left_out "$results"/*.log | sort | uniq -c | sed -E 's/^ *([0-9]+) (.*)/  - \2: \1/'
   echo "  - nine tenths of the seeds and random inputs of the long tests"
-  echo "  - the tests on the oldest and the newest compiler"
+  echo "  - the tests on the oldest and the previous compiler"
   if [ "${CI:-}" != true ]; then echo "  - linters, and the checks of the public API and of the library's own merges"; fi
   echo "  - the server, the browser, the samples and the rest:$other_projects" | fold -s -w 100 | sed '2,$s/^/    /'
 else

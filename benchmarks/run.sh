@@ -15,7 +15,7 @@ build() {
   benchmarks/browser/run.sh --fill "${rooms[@]}"
 }
 
-bench() { dotnet benchmarks/Scuttlegen.Benchmarks/bin/Release/net10.0/Scuttlegen.Benchmarks.dll "$@"; }
+bench() { dotnet benchmarks/Scuttlegen.Benchmarks/bin/Release/net11.0/Scuttlegen.Benchmarks.dll "$@"; }
 rival() { NODE_ENV=production node --expose-gc "benchmarks/$1"; }
 replay() { bench --filter '*ReplayBenchmarks*' --join --artifacts "$WORK/replay" | grep '^|'; }
 browser() { (cd "$WORK" && node measure.mjs "${rooms[@]}"); }

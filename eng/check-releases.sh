@@ -43,6 +43,8 @@ done
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 export MSBUILDDISABLENODEREUSE=1
+# Released applications target .NET 10. They run on a later version if that is not installed.
+export DOTNET_ROLL_FORWARD=Major
 
 if [ -z "$feed" ]; then
   echo "Packing"
@@ -123,7 +125,9 @@ check_templates() {
 
 check_samples() {
   local folder="$work/$1-samples" projects
-  extract "$(commit_of "$1")" "$folder" samples tests/Shared {,tests/}Directory.Build.props Directory.Packages.props global.json
+  extract "$(commit_of "$1")" "$folder" samples tests/Shared {,tests/}Directory.Build.props Directory.Packages.props
+  # The release's own file asks for the SDK of its time.
+  cp "$root/global.json" "$folder"
   cp "$root/eng/ReleasedSamples.targets" "$folder/Directory.Build.targets"
   # A project outside of the solution would be built in Debug.
   projects="$(cd "$folder" && find . -name '*.csproj' \( -path './samples/*' -o -name '*.TestHelpers.csproj' \))"

@@ -78,7 +78,7 @@ compile() (
 
 copy_project() {
   dotnet build "tests/$project" -c Release --nologo -v q >"$log" 2>&1 </dev/null || fail "$project does not build."
-  cp -R "tests/$project/bin/Release/net10.0" "$copy/intact/$project"
+  cp -R "tests/$project/bin/Release/net11.0" "$copy/intact/$project"
   cp -R "$copy/intact/$project" "$copy/broken/$project"
 }
 

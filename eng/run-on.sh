@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # eng/run-on.sh PLATFORM PROGRAM.dll [ARGUMENT...] runs a built program on another runtime. It needs Linux on x64.
-#   net10      the installed runtime
+#   net10      .NET 10
 #   optimized  the same, with all code optimized at once, and without AVX2
-#   net11      .NET 11
+#   net11      the installed runtime
 #   windows    .NET 10 for Windows, under Wine
 #   arm64      .NET 10 for Linux on Arm, under QEMU
 #   wasm       .NET 10 for browsers, under Node.js; the program cannot use files or sockets
+# Build the program with -p:UseOldestFramework=true.
 # The first use of a platform restores its runtime into artifacts/runtimes, or into $SCUTTLEGEN_RUNTIMES.
 set -euo pipefail
 fail() { echo "$1" >&2; exit 2; }
@@ -17,9 +18,9 @@ eng="$(dirname "$(realpath "$0")")" platform="$1" program="$(realpath "$2")" ver
 shift 2
 
 case "$platform" in
-  net10) exec dotnet "$program" "$@" ;;
-  optimized) DOTNET_TieredCompilation=0 DOTNET_EnableAVX2=0 exec dotnet "$program" "$@" ;;
-  net11) rid=linux-x64 version=11.0.0 ;;
+  net10) rid=linux-x64 ;;
+  optimized) DOTNET_TieredCompilation=0 DOTNET_EnableAVX2=0 exec "$eng/run-on.sh" net10 "$program" "$@" ;;
+  net11) exec dotnet exec --roll-forward LatestMajor "$program" "$@" ;;
   windows) rid=win-x64; need wine "wine wine64"; need micromamba "micromamba, from conda-forge" ;;
   arm64) rid=linux-arm64; need qemu-aarch64 "qemu-user libssl3:arm64 libicu72:arm64 libstdc++6:arm64" ;;
   wasm) rid=browser-wasm; need node nodejs ;;
@@ -33,7 +34,7 @@ unpack() {
   work="$(mktemp -d)"
   cat >"$work/download.csproj" <<END
 <Project Sdk="Microsoft.NET.Sdk">
-  <PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup>
+  <PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup>
   <ItemGroup><PackageDownload Include="$1.$rid" Version="[$version]" /></ItemGroup>
 </Project>
 END
@@ -82,6 +83,6 @@ printf '%s\0' "$(basename "$program")" | dd of="$executable.$$" bs=1 seek="$offs
 mv "$executable.$$" "$executable"
 
 case "$platform" in
-  net11) DOTNET_ROLL_FORWARD="${DOTNET_ROLL_FORWARD-Major}" exec "$executable" "$@" ;;
+  net10) exec "$executable" "$@" ;;
   arm64) exec qemu-aarch64 "$executable" "$@" ;;
 esac

@@ -108,7 +108,7 @@ public sealed class TimelineTests(Chromium chromium)
 
         async Task AnswerAsync(IRoute route)
         {
-            var question = JsonDocument.Parse(route.Request.PostData!).RootElement;
+            var question = JsonElement.Parse(route.Request.PostData!);
             if (question.FindString("ask") != "updates")
             {
                 await route.ContinueAsync();

@@ -36,7 +36,7 @@ internal sealed class ConsumerProject : IDisposable
         File.WriteAllText(Path.Combine(_folder, "Program.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <Nullable>enable</Nullable>
                 <!-- This process's compiler, too, has to understand it. -->
                 <LangVersion>13.0</LangVersion>
@@ -82,7 +82,7 @@ internal sealed class ConsumerProject : IDisposable
             .Where(argument => !argument.StartsWith("/analyzer:", StringComparison.Ordinal) || isAnalyzerWanted(argument["/analyzer:".Length..].Trim('"')))
             .Where(static argument => argument != "/noconfig")
             .Append(more ?? ""));
-        Directory.CreateDirectory(Path.Combine(_folder, "obj", "Release", "net10.0", "refint"));
+        Directory.CreateDirectory(Path.Combine(_folder, "obj", "Release", "net11.0", "refint"));
         var (clock, before) = (Stopwatch.StartNew(), ChildrenProcessorTime());
         using var process = Start("exec", _compiler, "/noconfig", "@" + response);
         var output = process.StandardOutput.ReadToEnd();

@@ -41,8 +41,12 @@ internal sealed class NatsPeerConnection(NatsPeer peer) : IPeerConnection
     /// <summary>Reports each time that the peer stops answering, until <paramref name="end"/> completes.</summary>
     public async Task WatchAsync(Action<string> note, Task end)
     {
-        for (var (replies, wasSilent) = (0, false); await Task.WhenAny(end, Task.Delay(peer.Patience)).ConfigureAwait(false) != end;)
+        var (replies, wasSilent) = (0, false);
+        while (true)
         {
+            using var patience = new CancellationTokenSource(peer.Patience);
+            await end.WaitAsync(patience.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (end.IsCompleted) return;
             var isSilent = replies == _transport.Replies;
             if (isSilent && !wasSilent) note(DescribeSilence());
             (replies, wasSilent) = (_transport.Replies, isSilent);

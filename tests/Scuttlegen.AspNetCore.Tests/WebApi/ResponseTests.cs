@@ -60,17 +60,19 @@ public sealed partial class ResponseTests
         var schema = JsonSchema.FromText($$"""{"$ref":"#/$defs/Club","$defs":{{schemas.Replace("components/schemas", "$defs")}}}""");
 
         var response = await GetAsync("/club");
-        Assert.True(schema.Evaluate(response).IsValid, $"{response} {schemas}");
-        Assert.True(schema.Evaluate(await GetAsync("/empty")).IsValid, schemas);
+        Assert.True(IsValid(response), $"{response} {schemas}");
+        Assert.True(IsValid(await GetAsync("/empty")), schemas);
         foreach (var (name, _) in response.AsObject())
         {
             var wrong = response.DeepClone();
             wrong[name] = 0.5;
-            Assert.False(schema.Evaluate(wrong).IsValid, $"{name} {schemas}");
+            Assert.False(IsValid(wrong), $"{name} {schemas}");
         }
 
         response["posts"]![0]!["tags"] = 1;
-        Assert.False(schema.Evaluate(response).IsValid);
+        Assert.False(IsValid(response));
+
+        bool IsValid(JsonNode value) => schema.Evaluate(JsonElement.Parse(value.ToJsonString())).IsValid;
 
         void Map(WebApplication app)
         {

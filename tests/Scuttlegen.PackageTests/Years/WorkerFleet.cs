@@ -26,8 +26,7 @@ internal sealed class WorkerFleet(string folder, string release, NatsServer hub)
 
     public async Task SetUpAsync()
     {
-        await using var tool = SampleProcess.StartProject(
-            "../src/Scuttlegen.Tool", "genesis", "create", "--new-key", $"{_office.Data}/site.key");
+        await using var tool = SampleProcess.StartTool("genesis", "create", "--new-key", $"{_office.Data}/site.key");
         Assert.Equal(0, await tool.ExitAsync());
         _genesis = Assert.Single(tool.Output);
 

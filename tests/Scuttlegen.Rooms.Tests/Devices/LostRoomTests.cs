@@ -43,7 +43,7 @@ public sealed class LostRoomTests : IAsyncDisposable
             if (!room.StartsWith("lost", StringComparison.Ordinal)) return new RoomAccess(AccessRole.Writer, "ann");
 
             // All of these slow checks together would take longer than the test waits.
-            await Task.WhenAny(isOpen.Task, Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System));
+            await isOpen.Task.WaitAsync(TimeSpan.FromMilliseconds(200)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return null;
         });
         await _company.StartAsync("first", "own");

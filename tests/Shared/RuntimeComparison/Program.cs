@@ -1,5 +1,5 @@
 // RuntimeComparison [--seed N] [--only PATTERN] [--reuse] PLATFORM...
-// Calls what the analyzers allow on each platform of eng/run-on.sh, and compares the results with those of the installed runtime.
+// Calls what the analyzers allow on each platform of eng/run-on.sh, and compares the results with those of .NET 10.
 // Fails if a difference gets no warning and is not in exceptions.txt. Start it in the root of the repository.
 // --reuse judges the results of the last run again, after a change of exceptions.txt.
 using System.Diagnostics;

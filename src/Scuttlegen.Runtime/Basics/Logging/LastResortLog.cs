@@ -37,7 +37,13 @@ internal sealed class LastResortLog(Func<TextWriter> findOutput) : ILoggerFactor
         {
             if (_printing.IsCompleted) return Task.CompletedTask;
             var left = LongestWait - TimeProvider.System.GetElapsedTime(_lastLineAt!.Value);
-            return left > TimeSpan.Zero ? Task.WhenAny(_printing, Task.Delay(left, TimeProvider.System)) : Task.CompletedTask;
+            return left > TimeSpan.Zero ? WaitAtMostAsync(_printing, left) : Task.CompletedTask;
+        }
+
+        static async Task WaitAtMostAsync(Task printing, TimeSpan limit)
+        {
+            using var timeout = new CancellationTokenSource(limit, TimeProvider.System);
+            await printing.WaitAsync(timeout.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

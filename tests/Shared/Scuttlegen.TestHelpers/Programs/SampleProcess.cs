@@ -32,6 +32,9 @@ internal sealed class SampleProcess : IAsyncDisposable
 
     public static SampleProcess StartCounter(params string[] arguments) => StartProject("Counter", arguments);
 
+    public static SampleProcess StartTool(params string[] arguments) =>
+        Start("dotnet", [Path.Combine(RepositoryRoot, Metadata("Tool")), .. arguments]);
+
     /// <summary>Runs a project as <c>dotnet run</c> does, but as it was built with the tests.</summary>
     /// <param name="project">Its folder in <c>samples</c>, such as <c>Life/Life.Terminal</c>, with the project's own name last.</param>
     /// <param name="arguments">The program's arguments.</param>
