@@ -45,6 +45,8 @@ trap 'rm -rf "$work"' EXIT
 export MSBUILDDISABLENODEREUSE=1
 # Released applications target .NET 10. They run on a later version if that is not installed.
 export DOTNET_ROLL_FORWARD=Major
+# Native AOT needs a package for the exact patch of .NET 10. Naming the patch keeps a newer SDK from asking for another.
+export RuntimeFrameworkVersion=10.0.12
 
 if [ -z "$feed" ]; then
   echo "Packing"

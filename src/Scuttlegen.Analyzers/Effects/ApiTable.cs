@@ -9,7 +9,8 @@ namespace Scuttlegen.Analyzers.Effects;
 /// <param name="Advice">What to do instead; empty: the rule knows.</param>
 /// <param name="WholeType">The entry condemns the member's type, not just the member.</param>
 /// <param name="IsAdded">Whether Scuttlegen 0.5.0 took the member as pure.</param>
-internal readonly record struct Verdict(EffectCategory Category, Advice Advice, bool WholeType, bool IsAdded = false);
+/// <param name="Since">The release that added the entry, such as 9 for 0.9.0. Earlier ones took the member as pure.</param>
+internal readonly record struct Verdict(EffectCategory Category, Advice Advice, bool WholeType, bool IsAdded = false, int Since = 0);
 
 /// <summary>
 /// The curated knowledge about members whose source is not in the compilation: <c>Apis.txt</c>, whose head explains the format. The most
@@ -17,7 +18,8 @@ internal readonly record struct Verdict(EffectCategory Category, Advice Advice, 
 /// </summary>
 internal sealed class ApiTable
 {
-    private static readonly Lazy<ApiTable> LazyInstance = new(() => new ApiTable(ReadEntries("Effects.Apis.txt")));
+    private static readonly Lazy<ApiTable> LazyInstance = new(() => new ApiTable(
+        ReadEntries("Effects.Apis.txt").AddRange(ReadEntries("Effects.Apis.Net11.txt").Select(static entry => entry with { Since = 9 }))));
 
     private readonly ApiTable? _rest;
     private readonly Index _judgements = new();
@@ -47,7 +49,9 @@ internal sealed class ApiTable
             return new Verdict(EffectCategory.Pure, "", WholeType: true);
         if (_rest is null && found?.Entry is { Category: EffectCategory.InputOutput, Id: ['N', ..] } && PlainData.Includes(member))
             return new Verdict(EffectCategory.Pure, "", WholeType: true);
-        return found is var (entry, wholeType) ? new Verdict(entry.Category, entry.Advice, wholeType, entry.IsAdded) : _rest?.Judge(member);
+        return found is var (entry, wholeType)
+            ? new Verdict(entry.Category, entry.Advice, wholeType, entry.IsAdded, entry.Since)
+            : _rest?.Judge(member);
     }
 
     private static bool IsData(ISymbol member)
@@ -68,7 +72,9 @@ internal sealed class ApiTable
     public bool IsVouchedFor(ISymbol member) => _rest is not null && Find(_judgements, member, wholeTypes: false) is { Entry: { Category: EffectCategory.Pure, IsPrefix: false } };
 
     /// <summary>What a member of a referenced assembly does with the objects it is given, or <see langword="null"/> where the table does not say.</summary>
-    public ApiFlow? FlowOf(ISymbol member) => Find(_flows, member, wholeTypes: true) is var (entry, _) ? entry.Flow : _rest?.FlowOf(member);
+    public ApiFlow? FlowOf(ISymbol member) => FlowEntryOf(member)?.Flow;
+
+    public Entry? FlowEntryOf(ISymbol member) => Find(_flows, member, wholeTypes: true)?.Entry ?? _rest?.FlowEntryOf(member);
 
     /// <summary>The most specific of this table's own entries for a documentation id, where there is no symbol for it.</summary>
     public Entry? EntryFor(string id, bool isFlow)
@@ -171,7 +177,11 @@ internal sealed class ApiTable
 
     /// <summary>One line of <c>Apis.txt</c>.</summary>
     /// <param name="Flow">Set where the line's word is a flow, not a judgement.</param>
-    internal sealed record Entry(EffectCategory Category, ApiFlow? Flow, string Id, bool IsPrefix, Advice Advice, bool IsAdded = false);
+    internal sealed record Entry(EffectCategory Category, ApiFlow? Flow, string Id, bool IsPrefix, Advice Advice, bool IsAdded = false)
+    {
+        /// <inheritdoc cref="Verdict.Since"/>
+        public int Since { get; init; }
+    }
 
     private sealed class Index
     {

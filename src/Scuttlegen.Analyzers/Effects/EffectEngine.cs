@@ -38,7 +38,7 @@ internal sealed class EffectEngine
         _suppressions = new Suppressions(compilation);
         Entries = new EntryFinder(compilation, options, FactsOf);
         var bodies = _bodies = Bodies.For(compilation);
-        var apis = new Apis(AllowList.TableFor(options), new Libraries.LibraryCalls(compilation, options));
+        var apis = new Apis(AllowList.TableFor(options), new Libraries.LibraryCalls(compilation, options), pass);
         var dispatch = Dispatch.For(compilation);
         _reader = new FactsReader(bodies, dispatch, compilation, apis);
         _statics = new Statics(compilation, bodies, apis, dispatch);

@@ -275,7 +275,7 @@ internal sealed class FactsReader(Bodies bodies, Dispatch dispatch, Compilation 
         {
             foreach (var found in LanguageEffects.Of(operation, member, compilation))
             {
-                if ((found.Category & UnseenText.HarmlessIn(operation, compilation)) != 0)
+                if ((found.Category & UnseenText.HarmlessIn(operation, compilation)) != 0 || !apis.Pass.Includes(found.Since))
                     continue;
                 var isDoubtful = LanguageEffects.IsDoubtful(found.Category, operation);
                 var effect = new Effect(found.Category, found.Api, found.Api, found.Advice, operation.Syntax, found.Name, isDoubtful)

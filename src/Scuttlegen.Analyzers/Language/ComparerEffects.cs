@@ -23,7 +23,11 @@ internal static class ComparerEffects
             compared ??= ComparerOverloads.ComparedByStructure(call);
         if (compared is null || api is null || IsUnseen(operation))
             return [];
-        var effect = new LanguageEffect(EffectCategory.Culture, api, Advice: AdviceFor(compared, api)) { IsImplicit = isImplicit };
+        var effect = new LanguageEffect(EffectCategory.Culture, api, Advice: AdviceFor(compared, api))
+        {
+            IsImplicit = isImplicit,
+            Since = api is { Name: "Min" or "Max", ContainingType.Name: nameof(MemoryExtensions) } ? 9 : 0,
+        };
         if (compared is ITypeParameterSymbol parameter)
             return [effect with { If = new TypeCondition(parameter, TypeUse.Compared) }];
         return CultureTypes.IsCompared(compared) ? [effect] : [];
@@ -114,6 +118,7 @@ internal static class ComparerEffects
             case ("System.Linq", "Enumerable" or "Queryable", "Order" or "OrderDescending"):
                 return method.TypeArguments[0];
             case ("System.Linq", "Enumerable" or "Queryable", "Min" or "Max"):
+            case ("System", "MemoryExtensions", "Min" or "Max"):
                 return method.ReturnType;
             case ("System.Collections.Generic", "List", "Sort" or "BinarySearch") when !HasComparison(call):
                 return owner.TypeArguments[0];

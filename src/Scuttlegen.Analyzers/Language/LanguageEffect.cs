@@ -15,6 +15,9 @@ internal readonly record struct LanguageEffect(
     /// <inheritdoc cref="Trace.IsAdded"/>
     public bool IsAdded { get; init; }
 
+    /// <summary>The release that first reported it, such as 9 for 0.9.0.</summary>
+    public int Since { get; init; }
+
     /// <inheritdoc cref="Effect.IsImplicit"/>
     public bool IsImplicit { get; init; }
 }

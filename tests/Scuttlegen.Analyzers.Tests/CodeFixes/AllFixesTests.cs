@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Basic.Reference.Assemblies;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
@@ -92,7 +91,7 @@ public sealed class AllFixesTests
         var project = workspace.AddProject("Consumer", LanguageNames.CSharp)
             .WithParseOptions(Programs.ParseOptions)
             .WithCompilationOptions(Programs.Compile().Options.WithOverflowChecks(true))
-            .WithMetadataReferences(hasRuntime ? Programs.References : Net100.References.All);
+            .WithMetadataReferences(hasRuntime ? Programs.References : SdkReferences.All);
         var prelude = hasRuntime ? Programs.Prelude : Programs.Prelude.Replace("global using Scuttlegen;", "") + OwnAttributes;
         project = project.AddDocument(Programs.PreludePath, prelude, filePath: Programs.PreludePath).Project;
         return hasRuntime

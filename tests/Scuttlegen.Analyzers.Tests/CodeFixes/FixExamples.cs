@@ -148,7 +148,8 @@ internal static class FixExamples
         new(nameof(ReplayContextFix), "SCUT1001", Reducing("S On(S s, Done a) => new(DateTime.UtcNow.Day);")) { ChangesResult = true },
         new(nameof(SecondWriteFix), "SCUT4016") { ChangesResult = true },
         new(nameof(ServerTimeFix), "SCUT0043"),
-        new(nameof(StableMathFix), "SCUT1020"),
+        // It keeps the result of .NET 10, which is not that of this runtime.
+        new(nameof(StableMathFix), "SCUT1020") { ChangesResult = true },
         new(nameof(StableSortFix), "SCUT1009"),
         new(nameof(StructDefaultsFix), "SCUT4023"),
         new(nameof(UnionFix), "SCUT3001", """

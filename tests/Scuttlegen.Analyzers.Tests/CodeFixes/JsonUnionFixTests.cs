@@ -1,4 +1,3 @@
-using Basic.Reference.Assemblies;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CSharp;
@@ -102,7 +101,7 @@ public sealed class JsonUnionFixTests
     private static async Task<string?> FixAsync(string domain, string application, bool hasRuntime = true)
     {
         using var workspace = new AdhocWorkspace();
-        var library = Add(workspace.CurrentSolution, "Domain", domain, hasRuntime ? Programs.References : Net100.References.All);
+        var library = Add(workspace.CurrentSolution, "Domain", domain, hasRuntime ? Programs.References : SdkReferences.All);
         var project = Add(library.Solution, "Application", application, Programs.References).AddProjectReference(new(library.Id));
 
         var (fix, offers) = (new UnionFix(), new List<CodeAction>());

@@ -66,7 +66,8 @@ public sealed class TableRefactoringTests
 
         var compilation = CSharpCompilation.Create(
             "Converted", [CSharpSyntaxTree.ParseText(changed, cancellationToken: Cancel)], Programs.References,
-            new(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable));
+            new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable)
+                .WithSpecificDiagnosticOptions(Programs.SdkSeverities));
         CSharpGeneratorDriver.Create(new GossipGenerator()).RunGeneratorsAndUpdateCompilation(compilation, out var output, out _, Cancel);
         var found = await output.WithAnalyzers([new GossipAnalyzer(), .. Analysis.Analyzers]).GetAllDiagnosticsAsync(Cancel);
         Assert.Equal("", string.Concat(found.Where(static finding => finding.Severity >= DiagnosticSeverity.Warning)));

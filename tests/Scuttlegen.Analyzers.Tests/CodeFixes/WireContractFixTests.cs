@@ -152,7 +152,7 @@ public sealed class WireContractFixTests
                 .Replace("{|SCUT3014:", "", StringComparison.Ordinal)
                 .Replace("{|SCUT3024:", "", StringComparison.Ordinal)
                 .Replace("|}", "", StringComparison.Ordinal),
-            ReferenceAssemblies = new ReferenceAssemblies("net10.0"),
+            ReferenceAssemblies = new ReferenceAssemblies("net11.0"),
             CodeFixTestBehaviors = behaviors,
         };
         foreach (var state in new SolutionState[] { test.TestState, test.FixedState }) state.AdditionalReferences.AddRange(Programs.References);

@@ -56,6 +56,24 @@ public sealed class ApiTableTests(ITestOutputHelper output)
     public void No_entry_is_there_twice() =>
         Assert.Empty(ApiTable.Instance.Entries.GroupBy(entry => (entry.Flow is null, entry.Id, entry.IsPrefix)).Where(group => group.Count() > 1).Select(group => group.Key.Id));
 
+    [Theory]
+    [InlineData("BFloat16", "System.Half")]
+    [InlineData("Decimal32", "System.Half")]
+    [InlineData("Decimal64", "System.Half")]
+    [InlineData("Decimal128", "System.Half")]
+    [InlineData("Complex`1", "System.Numerics.Complex")]
+    public void A_newer_number_type_is_reported_wherever_the_older_one_is(string newer, string older)
+    {
+        var (known, added) = (Empty.GetTypeByMetadataName(older)!, Empty.GetTypeByMetadataName($"System.Numerics.{newer}")!);
+        var shared = Members(known).Where(IsReported).Select(static member => member.Name).Intersect(added.MemberNames).ToList();
+        Assert.NotEmpty(shared);
+        Assert.All(shared, name => Assert.Contains(added.GetMembers(name), IsReported));
+
+        // A type of .NET 11 has no earlier results to differ from.
+        static bool IsReported(ISymbol member) =>
+            ApiTable.Instance.Judge(member)?.Category is not (EffectCategory.Pure or EffectCategory.RuntimeVersion);
+    }
+
     [Fact]
     public void Every_category_is_used() =>
         Assert.Equal(
@@ -317,7 +335,7 @@ public sealed class ApiTableTests(ITestOutputHelper output)
     private static class Unknown
     {
         public const int System = 79;
-        public const int Diagnostics = 184;
+        public const int Diagnostics = 181;
         public const int IO = 54;
     }
 }

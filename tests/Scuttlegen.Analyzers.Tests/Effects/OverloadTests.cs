@@ -55,10 +55,10 @@ public sealed class OverloadTests
     {
         string[] keepOrSetOrder =
         [
-            "Append", "AsEnumerable", "Cast", "Concat", "CountBy", "DefaultIfEmpty", "Distinct", "Empty", "Except", "GroupBy", "GroupJoin",
-            "InfiniteSequence", "Intersect", "Join", "LeftJoin", "OfType", "Order", "OrderBy", "OrderByDescending", "OrderDescending",
-            "Prepend", "Range", "Repeat", "Reverse", "RightJoin", "Select", "SelectMany", "Sequence", "Shuffle", "ThenBy",
-            "ThenByDescending", "ToArray", "ToList", "ToLookup", "Union", "Where",
+            "Append", "AsEnumerable", "Cast", "Concat", "CountBy", "DefaultIfEmpty", "Distinct", "Empty", "Except", "FullJoin", "GroupBy",
+            "GroupJoin", "InfiniteSequence", "Intersect", "Join", "LeftJoin", "OfType", "Order", "OrderBy", "OrderByDescending",
+            "OrderDescending", "Prepend", "Range", "Repeat", "Reverse", "RightJoin", "Select", "SelectMany", "Sequence", "Shuffle",
+            "ThenBy", "ThenByDescending", "ToArray", "ToList", "ToLookup", "Union", "Where",
         ];
         var unjudged = Methods.Where(static method => method.ContainingType.Name == nameof(Enumerable))
             .Where(method => PassesIndex(method) || !keepOrSetOrder.Contains(method.Name))

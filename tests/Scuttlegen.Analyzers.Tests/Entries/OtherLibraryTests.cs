@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Basic.Reference.Assemblies;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -32,7 +31,7 @@ public sealed class OtherLibraryTests
     [Fact]
     public async Task Reducers_of_Fluxor_need_no_marks()
     {
-        var found = await BuildAsync(Cart, Net100.References.All, []);
+        var found = await BuildAsync(Cart, SdkReferences.All, []);
         Analysis.AssertMarked(Cart, found);
         Assert.EndsWith("every replay another time; do it in an effect, and carry the result in the action", found[0].GetMessage(null));
         Assert.Equal(DiagnosticSeverity.Warning, found[1].Severity);
@@ -49,7 +48,7 @@ public sealed class OtherLibraryTests
                 public static string[] Fold(string[] names, int action) => [.. names.Order()]; // SCUT1006
             }
             """;
-        var found = await BuildAsync(source, Net100.References.All, new() { ["scuttlegen_reducers"] = "Fold" });
+        var found = await BuildAsync(source, SdkReferences.All, new() { ["scuttlegen_reducers"] = "Fold" });
         Analysis.AssertMarked(source, found);
         Assert.EndsWith("how-to/analyzers-alone.md#fix-a-finding", found[0].Descriptor.HelpLinkUri, StringComparison.Ordinal);
     }
@@ -106,7 +105,7 @@ public sealed class OtherLibraryTests
                 public class EventProjection { protected void Project(Func<Paid, object> handler) { } }
             }
             """;
-        Analysis.AssertMarked(source, await BuildAsync(source, Net100.References.All, []));
+        Analysis.AssertMarked(source, await BuildAsync(source, SdkReferences.All, []));
     }
 
     [Fact]
@@ -133,7 +132,7 @@ public sealed class OtherLibraryTests
                 }
             }
             """;
-        var found = await Analysis.BuildAsync(Compile(source, Net100.References.All));
+        var found = await Analysis.BuildAsync(Compile(source, SdkReferences.All));
         Analysis.AssertMarked(source, found.RemoveAll(static one => one.Severity == DiagnosticSeverity.Info));
         Assert.Equal(4, found.Count(static one => one.Severity == DiagnosticSeverity.Info));
     }
@@ -144,7 +143,7 @@ public sealed class OtherLibraryTests
     public async Task A_build_lists_the_checked_methods_on_request(string source, string subject)
     {
         var asking = ProjectSettings.Of(new() { ["build_property.ScuttlegenListsCheckedMethods"] = "true" });
-        var listed = await Compile(source, Net100.References.All).WithAnalyzers([new CheckedMethodRule()], asking)
+        var listed = await Compile(source, SdkReferences.All).WithAnalyzers([new CheckedMethodRule()], asking)
             .GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.Equal($"{subject} is checked for determinism", Assert.Single(listed).GetMessage(null));
     }
@@ -157,7 +156,7 @@ public sealed class OtherLibraryTests
             class Order { System.Guid Id; void Apply(Paid paid) => Draw(); void Apply(Placed placed) => Draw();
                 void Draw() => Id = System.Guid.NewGuid(); }
             """;
-        var found = Assert.Single(await Analysis.BuildAsync(Compile(source, Net100.References.All)));
+        var found = Assert.Single(await Analysis.BuildAsync(Compile(source, SdkReferences.All)));
         Assert.StartsWith(
             "Apply method 'Order.Apply(Paid)', like 'Order.Apply(Placed)',", found.GetMessage(null), StringComparison.Ordinal);
     }
@@ -200,7 +199,7 @@ public sealed class OtherLibraryTests
 
             public class BackOrder { public Guid OnPaid() => Guid.NewGuid(); }
             """;
-        Analysis.AssertMarked(source, await BuildAsync(source, Net100.References.All, new()
+        Analysis.AssertMarked(source, await BuildAsync(source, SdkReferences.All, new()
         {
             ["scuttlegen_apply_methods"] = "Shop.Aggregate.When, IApply.Apply,Order.On*",
             ["scuttlegen_reducers"] = "FoldAttribute",
@@ -226,7 +225,7 @@ public sealed class OtherLibraryTests
             }
             """;
         var settings = new Dictionary<string, string> { ["scuttlegen_reducers"] = "Fold, Box<T, U>.Next(T, U), Folds.*, Countr.With" };
-        Analysis.AssertMarked(source, await BuildAsync(source, Net100.References.All, settings));
+        Analysis.AssertMarked(source, await BuildAsync(source, SdkReferences.All, settings));
 
         var unused = await Programs.Compile(("Shop.cs", source))
             .WithAnalyzers([new AllowListRule()], ProjectSettings.Of(settings))
@@ -274,7 +273,7 @@ public sealed class OtherLibraryTests
             public class Sales : Report { protected override void Add() => Guid.NewGuid(); } // SCUT1002
             """;
         using var folder = new LibraryFolder();
-        var program = Compile(source, [.. Net100.References.All, folder.Add(LibraryFolder.Library("Grains", library))]);
+        var program = Compile(source, [.. SdkReferences.All, folder.Add(LibraryFolder.Library("Grains", library))]);
         var found = await Analysis.BuildAsync(Presets.Apply("Strict", program));
         Analysis.AssertMarked(source, found);
         Assert.All(found, static one => Assert.Equal(DiagnosticSeverity.Warning, one.Severity));
@@ -312,7 +311,7 @@ public sealed class OtherLibraryTests
             """;
         using var folder = new LibraryFolder();
         var marten = folder.Add(LibraryFolder.Library("Marten", library));
-        Analysis.AssertMarked(source, await BuildAsync(source, [.. Net100.References.All, marten], []));
+        Analysis.AssertMarked(source, await BuildAsync(source, [.. SdkReferences.All, marten], []));
     }
 
     [Fact]

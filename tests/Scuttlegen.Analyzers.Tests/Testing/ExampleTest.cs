@@ -26,7 +26,7 @@ internal sealed class ExampleTest : CSharpAnalyzerTest<EmptyDiagnosticAnalyzer, 
     {
         _rule = rule;
         _isOfContract = ContractRules.Contains(rule);
-        ReferenceAssemblies = new ReferenceAssemblies("net10.0");
+        ReferenceAssemblies = new ReferenceAssemblies("net11.0");
 
         // These checks need the generated code and the places of findings, which pages do not show.
         TestBehaviors = TestBehaviors.SkipGeneratedSourcesCheck | TestBehaviors.SkipGeneratedCodeCheck | TestBehaviors.SkipSuppressionCheck;

@@ -1,4 +1,3 @@
-using Basic.Reference.Assemblies;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
@@ -62,7 +61,7 @@ internal static class Fixing
     {
         test.TestState.Sources.Insert(0, ("Test0.cs", SourceText.From(Lf(before))));
         test.FixedState.Sources.Insert(0, ("Test0.cs", SourceText.From(Lf(after))));
-        test.ReferenceAssemblies = new ReferenceAssemblies("net10.0");
+        test.ReferenceAssemblies = new ReferenceAssemblies("net11.0");
         // Several analyzers report one rule.
         test.MarkupOptions = MarkupOptions.UseFirstDescriptor;
         test.CodeFixTestBehaviors = behaviors | CodeFixTestBehaviors.SkipFixAllInSolutionCheck;

@@ -1,11 +1,10 @@
 using System.Collections.Immutable;
-using Basic.Reference.Assemblies;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
 namespace Scuttlegen.Analyzers.Tests.Testing;
 
-/// <summary>Programs as users have them: .NET 10, the runtime library, nullable, and a state and an action to reduce.</summary>
+/// <summary>Programs as users have them: .NET 11, the runtime library, nullable, and a state and an action to reduce.</summary>
 internal static class Programs
 {
     public const string PreludePath = "Prelude.cs";
@@ -26,13 +25,17 @@ internal static class Programs
 
     public static ImmutableArray<MetadataReference> References { get; } =
     [
-        .. Net100.References.All,
+        .. SdkReferences.All,
         MetadataReference.CreateFromFile(typeof(ReducerAttribute).Assembly.Location),
         MetadataReference.CreateFromFile(typeof(Crdt.Dot).Assembly.Location),
         MetadataReference.CreateFromFile(typeof(Scuttlegen.Testing.ReplayContextFactory).Assembly.Location),
     ];
 
     public static CSharpParseOptions ParseOptions { get; } = CSharpParseOptions.Default.WithLanguageVersion(LanguageVersion.Preview).WithPreprocessorSymbols("DEBUG", "TRACE");
+
+    /// <summary>The SDK turns off the warning that a library was built for an older .NET.</summary>
+    public static ImmutableDictionary<string, ReportDiagnostic> SdkSeverities { get; } =
+        ImmutableDictionary<string, ReportDiagnostic>.Empty.Add("CS1701", ReportDiagnostic.Suppress);
 
     // Compilations made from this one share its references, which are slow to bind.
     private static CSharpCompilation Basis { get; } = CSharpCompilation.Create(
@@ -41,7 +44,7 @@ internal static class Programs
         References,
         // A hint at what could be declared stands beside much of what is honest.
         new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable, allowUnsafe: true)
-            .WithSpecificDiagnosticOptions([new(RuleIds.CommutesCouldBeDeclared, ReportDiagnostic.Suppress)]));
+            .WithSpecificDiagnosticOptions(SdkSeverities.Add(RuleIds.CommutesCouldBeDeclared, ReportDiagnostic.Suppress)));
 
     public static CSharpCompilation Compile(params (string Path, string Source)[] files) =>
         Basis.AddSyntaxTrees([.. files.Select(file => CSharpSyntaxTree.ParseText(file.Source, ParseOptions, file.Path))]);
@@ -50,7 +53,7 @@ internal static class Programs
     public static CSharpCompilation CompileWithHints(params (string Path, string Source)[] files)
     {
         var compilation = Compile(files);
-        return compilation.WithOptions(compilation.Options.WithSpecificDiagnosticOptions([]));
+        return compilation.WithOptions(compilation.Options.WithSpecificDiagnosticOptions(SdkSeverities));
     }
 
     /// <summary>A class with one reducer, whose body or <c>=&gt; expression</c> is given, and whatever else stands beside it.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Basic.Reference.Assemblies;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -37,5 +36,5 @@ internal static class SampleBuild
     }
 
     private static CSharpCompilation BasisOf(Toolkit toolkit) => Programs.CompileWithHints().WithReferences(
-        [.. Net100.References.All, .. toolkit.References.Where(static one => Libraries.Contains(Path.GetFileName(one.Display)))]);
+        [.. SdkReferences.All, .. toolkit.References.Where(static one => Libraries.Contains(Path.GetFileName(one.Display)))]);
 }

@@ -28,7 +28,7 @@ public sealed class ToolkitTests
         Assert.All(tools, tool => Assert.Equal(version, tool.GetName().Version!.ToString(3)));
 
         var program = Programs.Compile(("App.cs", "[GossipAction] public sealed partial record Added(int By);"))
-            .WithReferences([.. Basic.Reference.Assemblies.Net100.References.All, .. release.References]);
+            .WithReferences([.. SdkReferences.All, .. release.References]);
         var libraries = release.References.Select(program.GetAssemblyOrModuleSymbol).Cast<IAssemblySymbol>();
         Assert.Equal([version], libraries.Select(static library => library.Identity.Version.ToString(3)).Distinct());
 

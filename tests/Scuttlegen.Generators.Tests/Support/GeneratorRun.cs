@@ -14,10 +14,9 @@ internal static class GeneratorRun
 
     private static readonly ImmutableArray<MetadataReference> References =
     [
-        .. Basic.Reference.Assemblies.Net100.References.All,
+        .. SdkReferences.All,
         MetadataReference.CreateFromFile(typeof(GossipActionAttribute).Assembly.Location),
         MetadataReference.CreateFromFile(typeof(Scuttlegen.Crdt.CrdtStateAttribute).Assembly.Location),
-        MetadataReference.CreateFromFile(typeof(Microsoft.Extensions.DependencyInjection.IServiceCollection).Assembly.Location),
     ];
 
     // Compilations made from this one share its references, which are slow to bind. The programs are too small to gain from threads.

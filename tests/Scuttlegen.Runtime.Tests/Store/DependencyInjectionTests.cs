@@ -223,7 +223,7 @@ public class DependencyInjectionTests
             () => isResolvedFirst
                 ? Task.FromResult(provider.GetRequiredKeyedService<LedgerStore>("ann"))
                 : provider.OpenStoresAsync(Cancel), Cancel));
-        Assert.Contains("needs that store itself", circular.Message, StringComparison.Ordinal);
+        Assert.Matches(CircularMessage, circular.Message);
     }
 
     [Fact(Timeout = 60_000)]
@@ -265,9 +265,12 @@ public class DependencyInjectionTests
         foreach (var store in resolving.ToArray())
         {
             var circular = await Assert.ThrowsAsync<InvalidOperationException>(() => store);
-            Assert.Contains("needs that store itself", circular.Message, StringComparison.Ordinal);
+            Assert.Matches(CircularMessage, circular.Message);
         }
     }
+
+    // The container of .NET 11 finds the cycle first, if it was the one to ask for the store.
+    private const string CircularMessage = "needs that store itself|circular dependency.*LedgerStore";
 
     private static Func<IServiceProvider, StoreOptions, StoreOptions> NameAfter(string key) =>
         (services, options) => options with { Room = $"{services.GetRequiredKeyedService<LedgerStore>(key).State.Value}" };
