@@ -136,7 +136,8 @@ public sealed partial class ConsumerTests
         using var client = new HttpClient { BaseAddress = site.Address };
         Assert.Contains("service-worker.js", await client.GetStringAsync("/", cancel), StringComparison.Ordinal);
         var manifest = await client.GetStringAsync("service-worker-assets.js", cancel);
-        var files = manifest.Split("\"url\": \"").Skip(1).Select(static rest => rest.Split('"')[0]).ToList();
+        var files = manifest.Split("\"url\": \"").Skip(1).Select(static rest => rest.Split('"')[0])
+            .Where(static file => !file.EndsWith(".map", StringComparison.Ordinal)).ToList();
         Assert.Contains("index.html", files);
         Assert.Contains("_content/Scuttlegen.Browser/libsodium.wasm", files);
         foreach (var file in files.Append("service-worker.js"))
