@@ -110,7 +110,8 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
         return Path.Combine(_folder.FullName, consumer);
     }
 
-    private string Program(string consumer) => Path.Combine(FolderOf(consumer), "bin", "Release", "net11.0", Path.GetFileName(consumer) + ".dll");
+    private string Program(string consumer) =>
+        Path.Combine(FolderOf(consumer), "bin", "Release", "net11.0", Path.GetFileName(consumer) + ".dll");
 
     /// <summary>Creates an application of each kind from the packed templates. The name is no identifier, as those of people often are.</summary>
     private async Task CreateApplicationsAsync()

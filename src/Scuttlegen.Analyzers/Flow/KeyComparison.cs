@@ -36,8 +36,8 @@ internal static class KeyComparison
     /// <summary>The type of the keys that a query groups, joins or tells apart by.</summary>
     public static ITypeSymbol? KeyOfQuery(IMethodSymbol method)
     {
-        if (method.Name is not ("GroupBy" or "ToLookup" or "CountBy" or "AggregateBy" or "DistinctBy" or "UnionBy" or "ExceptBy" or "IntersectBy"
-            or "Join" or "GroupJoin" or "LeftJoin" or "RightJoin" or "FullJoin"))
+        if (method.Name is not ("GroupBy" or "ToLookup" or "CountBy" or "AggregateBy" or "DistinctBy" or "UnionBy" or "ExceptBy"
+            or "IntersectBy" or "Join" or "GroupJoin" or "LeftJoin" or "RightJoin" or "FullJoin"))
             return null;
         return method.TypeParameters.FirstOrDefault(static one => one.Name == "TKey") is { } key ? method.TypeArguments[key.Ordinal] : null;
     }
