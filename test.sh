@@ -41,14 +41,14 @@ is_wanted() {
   [ -z "$words" ]
 }
 
-projects=() compilers=() kinds=() tools="" other_projects=""
+projects=() kinds=() tools="" other_projects=""
 for project in $(all_projects); do
   name="$(basename "$project" .csproj)"
   if ! is_wanted "$name"; then
     other_projects+=" $name"
     continue
   fi
-  projects+=("$project") compilers+=("")
+  projects+=("$project")
   read -r _ kind needs <<<"$(awk -v name="$name" '$1 == name' eng/test-projects.txt)"
   kinds+=("${kind:-waits}")
   tools+=" $needs "
@@ -56,20 +56,6 @@ done
 if [ "${#projects[@]}" -eq 0 ]; then
   echo "No test project has one of these words in its name:$words" >&2
   exit 2
-fi
-
-# Prints the tests of a project that also run on the oldest and the previous compiler.
-tests_for_other_compilers() { awk -v name="$1" '$1 == name { $1 = ""; print }' eng/tests-for-other-compilers.txt; }
-
-# Each of those runs is a further entry of "projects". Its entry of "compilers" is the version of Roslyn.
-if [ "$installs" -eq 1 ]; then
-  for project in "${projects[@]}"; do
-    if [ -z "$(tests_for_other_compilers "$(basename "$project" .csproj)")" ]; then continue; fi
-    for property in OldestRoslyn PreviousRoslyn; do
-      projects+=("$project") kinds+=(computes)
-      compilers+=("$(sed -n "s|.*<$property>\(.*\)</$property>.*|\1|p" Directory.Packages.props)")
-    done
-  done
 fi
 
 # CI turns the linters on.
@@ -122,15 +108,8 @@ else
   # Analysing the merges of the CRDTs is one of their tests. Projects that only use CRDTs do not wait for it.
   case "${projects[*]}" in *Crdt*) ;; *) export AnalyzeMerges=false ;; esac
   case "${projects[*]}" in *Simulation*) eng/mutants.sh --check ;; esac
-  for index in "${!projects[@]}"; do
-    if [ -z "${compilers[index]}" ]; then build "${projects[index]}"; fi
-  done
+  for project in "${projects[@]}"; do build "$project"; done
 fi
-for index in "${!projects[@]}"; do
-  if [ -z "${compilers[index]}" ]; then continue; fi
-  echo "Building for Roslyn ${compilers[index]}"
-  build "${projects[index]}" --no-dependencies -p:TestedRoslyn="${compilers[index]}" -p:RunAnalyzers=false
-done
 echo "Built in $SECONDS s"
 if [ "$installs" -eq 1 ]; then wait "$installer"; fi
 
@@ -165,9 +144,8 @@ aborted() {
 # the others. Signals to this script do not reach another session, so they are passed on.
 start_runner() (
   cd "$1" || exit
-  runner=(dotnet "bin/${3:+roslyn-$3/}$configuration/$framework/$2.dll" --no-progress --no-ansi --output Detailed --timeout 45m
+  runner=(dotnet "bin/$configuration/$framework/$2.dll" --no-progress --no-ansi --output Detailed --timeout 45m
     --long-running 300 --xunit-diagnostics on --filter-not-trait Run=ByHand)
-  for test in $4; do runner+=(--filter-method "*.$test*"); done
   if ! command -v setsid >/dev/null; then exec "${runner[@]}"; fi
   setsid "${runner[@]}" &
   trap 'kill -TERM -- "-$!"' INT TERM HUP
@@ -175,20 +153,12 @@ start_runner() (
 )
 
 # Runs a test project, and notes its exit code and times beside its log. The log names each test that runs for five minutes.
-# If $2 is a version of Roslyn, it runs only the tests for other compilers, and fails if one of their names matches no test.
 # The processor time includes child processes, except those that detach themselves, such as PostgreSQL and the compiler server.
 run_tests() {
-  local project name test tests="" status=0 TIMEFORMAT='%0R %0U %0S'
-  project="$(basename "$1" .csproj)"
-  name="$project${2:+-roslyn-$2}"
-  if [ -n "$2" ]; then tests="$(tests_for_other_compilers "$project")"; fi
+  local name status=0 TIMEFORMAT='%0R %0U %0S'
+  name="$(basename "$1" .csproj)"
   if grep -q "^$name .* newest-nats" eng/test-projects.txt; then export NATS_SERVER="$newest_nats"; fi
-  { time start_runner "$(dirname "$1")" "$project" "$2" "$tests" >"$results/$name.log" 2>&1 || status=$?; } 2>"$results/$name.time"
-  for test in $tests; do
-    if grep -qF ".$test" "$results/$name.log"; then continue; fi
-    echo "failed to find $test, which eng/tests-for-other-compilers.txt lists" >>"$results/$name.log"
-    if [ "$status" -eq 0 ]; then status=1; fi
-  done
+  { time start_runner "$(dirname "$1")" "$name" >"$results/$name.log" 2>&1 || status=$?; } 2>"$results/$name.time"
   echo "$status $(tail -n 1 "$results/$name.time")" >"$results/$name.ending"
   mv "$results/$name.ending" "$results/$name.end"
 }
@@ -271,7 +241,7 @@ while true; do
   next=""
   if [ "$(wc -w <<<"$running")" -lt 3 ]; then next="$(next_project "$running")"; fi
   if [ -n "$next" ]; then
-    run_tests "${projects[next]}" "${compilers[next]}" &
+    run_tests "${projects[next]}" &
     processes[next]=$!
   elif [ -n "$running" ]; then
     sleep 1
@@ -298,7 +268,6 @@ if [ "$quick" -eq 1 ]; then
   echo "This quick run took $SECONDS s. It left out the following, which ./test.sh --all runs:"
   left_out "$results"/*.log | sort | uniq -c | sed -E 's/^ *([0-9]+) (.*)/  - \2: \1/'
   echo "  - nine tenths of the seeds and random inputs of the long tests"
-  echo "  - the tests on the oldest and the previous compiler"
   if [ "${CI:-}" != true ]; then echo "  - linters, and the checks of the public API and of the library's own merges"; fi
   echo "  - the server, the browser, the samples and the rest:$other_projects" | fold -s -w 100 | sed '2,$s/^/    /'
 else

@@ -51,7 +51,7 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
     public void A_project_for_an_older_framework_is_told_which_one_is_needed()
     {
         Assert.Contains(
-            "error : Scuttlegen.Runtime needs net10.0 or later, and this project is built for netstandard2.0.",
+            "error : Scuttlegen.Runtime needs net11.0 or later, and this project is built for netstandard2.0.",
             Assert.Single(consumers.Diagnostics("OldFramework")),
             StringComparison.Ordinal);
     }

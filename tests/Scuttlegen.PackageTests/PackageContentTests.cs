@@ -53,19 +53,19 @@ public sealed class PackageContentTests(Packages packages)
     [
         "buildMultiTargeting/Scuttlegen.Runtime.targets",
         "buildTransitive/Scuttlegen.Runtime.targets",
-        "buildTransitive/net10.0/Scuttlegen.Analysis.targets",
-        "buildTransitive/net10.0/Scuttlegen.Level06.globalconfig",
-        "buildTransitive/net10.0/Scuttlegen.Level07.globalconfig",
-        "buildTransitive/net10.0/Scuttlegen.Level09.globalconfig",
-        "buildTransitive/net10.0/Scuttlegen.Relaxed.globalconfig",
-        "buildTransitive/net10.0/Scuttlegen.Runtime.targets",
-        "buildTransitive/net10.0/Scuttlegen.Strict.globalconfig",
-        "buildTransitive/net10.0/Scuttlegen.Versions.targets",
-        "buildTransitive/net10.0/ShipWireContract.cs",
+        "buildTransitive/net11.0/Scuttlegen.Analysis.targets",
+        "buildTransitive/net11.0/Scuttlegen.Level06.globalconfig",
+        "buildTransitive/net11.0/Scuttlegen.Level07.globalconfig",
+        "buildTransitive/net11.0/Scuttlegen.Level09.globalconfig",
+        "buildTransitive/net11.0/Scuttlegen.Relaxed.globalconfig",
+        "buildTransitive/net11.0/Scuttlegen.Runtime.targets",
+        "buildTransitive/net11.0/Scuttlegen.Strict.globalconfig",
+        "buildTransitive/net11.0/Scuttlegen.Versions.targets",
+        "buildTransitive/net11.0/ShipWireContract.cs",
     ];
 
     private static readonly string[] BlazorBuild =
-        ["buildTransitive/net10.0/Scuttlegen.Blazor.targets", "buildTransitive/net10.0/Scuttlegen.Blazor.Tasks.dll"];
+        ["buildTransitive/net11.0/Scuttlegen.Blazor.targets", "buildTransitive/net11.0/Scuttlegen.Blazor.Tasks.dll"];
 
     [Fact]
     public void These_packages_and_no_others() => Assert.Equal(
@@ -145,7 +145,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Testing")]
     public void A_package_holds_its_library_its_documentation_and_the_readme(string package)
     {
-        string[] expected = ["README.md", "icon.png", $"{package}.nuspec", $"lib/net10.0/{package}.dll", $"lib/net10.0/{package}.xml"];
+        string[] expected = ["README.md", "icon.png", $"{package}.nuspec", $"lib/net11.0/{package}.dll", $"lib/net11.0/{package}.xml"];
         if (package == "Scuttlegen.Runtime") expected = [.. expected, .. Roslyn, .. Build];
         if (package == "Scuttlegen.Blazor") expected = [.. expected, .. BlazorBuild];
         if (package == "Scuttlegen.Browser") expected = [.. expected, .. BrowserAssets, .. PropsOfAssets()];
@@ -192,7 +192,7 @@ public sealed class PackageContentTests(Packages packages)
         var groups = packages.Metadata(package).Descendants()
             .Where(element => element.Name.LocalName == "group" && element.Parent!.Name.LocalName == "dependencies")
             .ToList();
-        Assert.Equal("net10.0", Assert.Single(groups).Attribute("targetFramework")?.Value);
+        Assert.Equal("net11.0", Assert.Single(groups).Attribute("targetFramework")?.Value);
         Assert.Equal(dependencies, Dependencies(package).Select(dependency => dependency.Attribute("id")!.Value).Order(StringComparer.Ordinal));
     }
 

@@ -34,11 +34,11 @@ internal static class Toolkits
 
     private static async Task<IEnumerable<string>> ResolveAsync(Packages packages, string folder)
     {
-        var libraries = packages.Names().Where(name => packages.Files(name).Contains($"lib/net10.0/{name}.dll"));
+        var libraries = packages.Names().Where(name => packages.Files(name).Contains($"lib/net11.0/{name}.dll"));
         await File.WriteAllTextAsync(Path.Combine(folder, "All.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <RestoreAdditionalProjectSources>{packages.Feed}</RestoreAdditionalProjectSources>
                 <NoWarn>NU1603</NoWarn>
                 <NuGetAudit>false</NuGetAudit>
