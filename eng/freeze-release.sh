@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Freezes a release: everything that later versions must read, and the public API that they must keep.
+# Freezes a release: everything that later versions must read, and its public API.
 #   eng/freeze-release.sh [--renew PATTERN]... 0.6.0 [PACKAGES]
 # Packs this checkout under that version. PACKAGES is a folder with packages that were already made of this commit: they are not packed again.
 # With these packages the program in tests/Scuttlegen.Releases.Tests writes the files in Released/0.6.0, and pages fill IndexedDB.
 # Only new files are kept. Recordings differ in each run, so --renew must name those whose format has changed, as in --renew 'depots-*'.
-# Then the public API, the analyzers' rules and the program's wire contract move from "unshipped" to "shipped" (docs/compatibility.md).
-# Needs nats-server, Chromium, zip, unzip, and PostgreSQL with Debian's pg_virtualenv.
+# Then the public API, the analyzers' rules and the program's wire contract move from "unshipped" to "shipped".
+# Needs nats-server, Chromium, zip, and PostgreSQL with Debian's pg_virtualenv.
 set -euo pipefail
 renewed=()
 while [[ "${1:-}" == --renew && $# -gt 1 ]]; do
@@ -29,7 +29,7 @@ if [ -e "$released" ]; then
 fi
 
 PATH="$PATH:/usr/sbin"
-for program in nats-server pg_virtualenv zip unzip; do
+for program in nats-server pg_virtualenv zip; do
   if ! command -v "$program" >/dev/null; then
     echo "$program is not installed. On Debian, eng/install-tools.sh nats-server postgresql chromium zip installs what this needs." >&2
     exit 1
@@ -112,26 +112,13 @@ is_new() {
 
 for file in "$temporary"/files/*; do is_new "$(basename "$file")" || rm "$file"; done
 
-# Later versions run this release's own peer, host and device beside theirs.
+# The next version runs this release's own peer, host and device beside its own.
 zip -q -9 --junk-paths "$temporary/files/peer.zip" "$temporary"/bin/{ReleaseProgram,OlderApplication}.dll \
   "$temporary"/bin/Scuttlegen.{Runtime,Crdt,Ed25519,Encryption,Nats,Sqlite,Streams,AspNetCore,EntityFrameworkCore,Postgres,Rooms}.dll
 
-# They also compare their findings and bindings with those of its generators, analyzers and other libraries.
-unzip -q -j "$temporary/feed/Scuttlegen.Runtime.$version.nupkg" \
-  '*/Scuttlegen.Generators.dll' '*/Scuttlegen.Analyzers.dll' '*.globalconfig' -d "$temporary/build"
-for library in Blazor Browser Editors Inspector Orleans S3 Testing; do
-  unzip -q -j "$temporary/feed/Scuttlegen.$library.$version.nupkg" "lib/*/Scuttlegen.$library.dll" -d "$temporary/build"
-done
-zip -q -9 --junk-paths "$temporary/files/build.zip" "$temporary"/build/*
 mv "$temporary/files" "$released"
 
-# From now on the sources that wrote these files are frozen as well. Only their index grows.
-(
-  cd "$tests"
-  find "Released/$version" Program Program/Older -maxdepth 1 -type f \
-    \( -path 'Released/*' -o -name '*.cs' ! -name ReleaseFiles.cs \) |
-    LC_ALL=C sort | xargs sha256sum >"$temporary/frozen"
-)
+(cd "$tests" && find "Released/$version" -type f | LC_ALL=C sort | xargs sha256sum >"$temporary/frozen")
 mv "$temporary/frozen" "$released/frozen.sha256"
 
 echo "Shipping the public API and the analyzers' rules"
@@ -147,4 +134,4 @@ for unshipped in src/*/AnalyzerReleases.Unshipped.md; do
   fi
 done
 
-echo "$version is frozen. Review the changes, and go on as docs/compatibility.md says."
+echo "$version is frozen. Review the changes, and go on as $tests/README.md says."

@@ -15,6 +15,7 @@ public static class ReleaseFiles
         ["crdts.txt"] = CrdtSamples.All,
         ["domain.txt"] = DomainSamples.All,
         ["erasures.txt"] = ErasureSamples.All,
+        ["garden.txt"] = GardenSamples.All,
         ["identities.txt"] = Identities.All,
         ["marks.txt"] = MarkSamples.All,
         ["tables.txt"] = StockSamples.All,
@@ -57,6 +58,8 @@ public static class ReleaseFiles
         CopiedRooms.Log,
         RestampedLog.Log,
         RaffleLog.Log,
+        GardenSamples.Log,
+        .. KioskLogs.All,
     ];
 
     public static IReadOnlyList<Conversation> Conversations { get; } =
