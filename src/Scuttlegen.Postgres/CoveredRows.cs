@@ -5,7 +5,7 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>
 /// Notes up to which number a cut covers all batches, so that neither an opening nor the next cut scans the kept history. The note is a
-/// local value with a key that no store can use. It names its cut, because 0.3.0 replaces a cut without it.
+/// local value with a key that no store can use. It names its cut, because a log that 0.3.0 has cut may hold an outdated note.
 /// </summary>
 internal static class CoveredRows
 {

@@ -61,13 +61,8 @@ internal sealed class PostgresDatabase : Database
             await database.InTransactionAsync([nameof(PostgresSchema)], sql => PostgresSchema.PrepareAsync(sql, settings.Schema, restores))
                 .ConfigureAwait(false);
             await PostgresSchema.TryAddPrimaryKeysAsync(database, settings.Schema, logger).ConfigureAwait(false);
-            foreach (var release in HostTables.Added.GroupBy(static table => table.Release))
-            {
-                var isUsable = await database.InTransactionAsync(
-                    [nameof(PostgresSchema)], sql => PostgresSchema.TryAddTablesAsync(sql, settings.Schema, release)).ConfigureAwait(false);
-                if (!isUsable) database.MissingReleases.Add(release.Key);
-            }
-
+            await database.InTransactionAsync([nameof(PostgresSchema)], sql => PostgresSchema.MigrateAsync(sql, settings.Schema))
+                .ConfigureAwait(false);
             await database.CheckRestoreAsync().ConfigureAwait(false);
             return database;
         }

@@ -160,20 +160,29 @@ internal static class PostgresSchema
         }
     }
 
-    /// <summary>Adds some of <see cref="HostTables.Added"/> if they are missing. The role may have lost the right to do that.</summary>
-    /// <returns>Whether the role can use them.</returns>
-    public static async Task<bool> TryAddTablesAsync(DbConnection connection, string schema, IEnumerable<HostTable> tables)
+    /// <summary>Adds the tables and sign-ins that are missing, in a transaction that no other host runs at the same time.</summary>
+    /// <exception cref="IOException">The role may not create these tables, or may not write to one that exists.</exception>
+    public static async Task<int> MigrateAsync(DbConnection connection, string schema)
     {
-        var found = await connection.QueryAsync(
-            """
-            SELECT bool_or(to_regclass(name) IS NULL) AND has_schema_privilege(@0, 'CREATE'),
-              bool_and(has_table_privilege(to_regclass(name), 'INSERT') IS TRUE)
-            FROM unnest(@1) AS name
-            """,
-            static row => (Adds: row.GetBoolean(0), Has: row.GetBoolean(1)),
-            schema,
-            tables.Select(static table => table.Name).ToArray()).ConfigureAwait(false);
-        if (found[0].Adds) await connection.ExecuteAsync(HostTables.Create(tables, collation: "C")).ConfigureAwait(false);
-        return found[0].Adds || found[0].Has;
+        var mayWrite = (await connection.QueryAsync(
+            "SELECT name, has_table_privilege(to_regclass(name), 'INSERT') FROM unnest(@0) AS name",
+            static row => (row.GetString(0), row[1] as bool?),
+            [HostTables.Added.Select(static table => table.Name).ToArray()]).ConfigureAwait(false)).ToDictionary();
+        var missing = HostTables.Added.Where(table => mayWrite[table.Name] is null).ToList();
+        var create = HostTables.Create(missing, collation: "C");
+        var (role, mayCreate) = (await connection.QueryAsync(
+            "SELECT quote_ident(current_user), has_schema_privilege(@0, 'CREATE')",
+            static row => (row.GetString(0), row.GetBoolean(1)),
+            schema).ConfigureAwait(false))[0];
+        if (mayWrite.ContainsValue(false) || (missing is not [] && !mayCreate))
+        {
+            throw new IOException($"""
+                The host needs tables that its role may not create or use. Run these statements as the owner of the schema:
+                SET search_path = "{schema}";
+                {create}GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA "{schema}" TO {role};
+                """);
+        }
+
+        return await connection.ExecuteAsync(create + SignInList.Migration).ConfigureAwait(false);
     }
 }

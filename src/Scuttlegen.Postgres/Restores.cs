@@ -64,7 +64,7 @@ internal sealed class Restores(Database database, string timeline, bool ignoresT
             var (isLoaded, isRecovered, isComparable) = (await connection.QueryAsync(Compare, Read).ConfigureAwait(false))[0];
             await connection.ExecuteAsync($"UPDATE host SET (origin, timeline) = ({Present})").ConfigureAwait(false);
             if (!isLoaded && (!isRecovered || !isComparable || ignoresTimeline)) return false;
-            await RestoreList.NoteRestoredAsync(connection, database.Has(HostTables.LastRestore)).ConfigureAwait(false);
+            await RestoreList.NoteRestoredAsync(connection).ConfigureAwait(false);
             await connection.ExecuteAsync("UPDATE log SET is_copy = true, epoch = room.epoch FROM room WHERE name = log.room")
                 .ConfigureAwait(false);
             return true;

@@ -118,7 +118,7 @@ public sealed partial class RoomHost<TState>
     /// <exception cref="IOException">The database or a room fails. The host goes on with the rooms in the background.</exception>
     public async Task<ImmutableArray<RoomUser>> DeleteUserAsync(string id, CancellationToken cancellationToken = default)
     {
-        // An instance of 0.3.0 may have stored the user since this one has started.
+        // An instance that identifies users in another way may have stored the user since this one has started.
         await Task.Run(Parts.Users.IndexAllAsync, cancellationToken).ConfigureAwait(false);
         var persons = await FindPersonsAsync(id, cancellationToken).ConfigureAwait(false);
         if (persons.Count > 1 && !Parts.Users.AreIdsUnique)
@@ -158,16 +158,16 @@ public sealed partial class RoomHost<TState>
         var persons = await finding.ConfigureAwait(false);
         var id = Parts.Users.IdOf(user)!;
 
-        // With 0.3.0, a job had to make a principal from the id. That must not take the user's claims away.
+        // A job may make a principal from the id alone. That must not take the user's claims away.
         var hasClaims = user.Claims.Skip(1).Any()
             && user.Claims.Any(static claim => claim.Type is not ("sub" or ClaimTypes.NameIdentifier));
-        if (Parts.Database.Has(HostTables.Account) && persons is [])
+        if (persons is [])
         {
             // Asking again does no harm to a namesake.
             persons = await Parts.Users.FindAsync(id).ConfigureAwait(false);
             if (hasClaims && persons is not []) Parts.Logger.ClaimsNotReplaced(SignedInUser.FindId(user)?.Issuer ?? "");
         }
-        else if (Parts.Database.Has(HostTables.Account) && hasClaims)
+        else if (hasClaims)
         {
             foreach (var person in persons)
             {

@@ -11,8 +11,6 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
     private readonly ReceiptList _receipts = new(host.Parts.Database, number, host.Parts.Settings.ConsumerBuild);
     private HashSet<ClosedRoom> _withoutReceipt = [];
 
-    private bool HasReceipts => host.Parts.Database.Has(HostTables.Receipt);
-
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public override async Task StartAsync(CancellationToken cancellationToken)
@@ -39,7 +37,7 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
             await host.Parts.Supervisor.StartForEachAsync(changed, retrying, stop).ConfigureAwait(false);
         }
 
-        if (!HasReceipts || !host.Router.IsLeader) return;
+        if (!host.Router.IsLeader) return;
         var withoutReceipt = new HashSet<ClosedRoom>();
         var after = "";
         while (await _receipts.FindAsync(after, RoomsPerQuery).WaitAsync(stop).ConfigureAwait(false) is [.., var last] rooms)
@@ -66,6 +64,6 @@ internal sealed class HostTableWatcher<TState>(ProjectedTables<TState> tables, R
                 closed.Add((open.Key, receipt));
         }
 
-        return HasReceipts ? _receipts.StoreAsync(closed).WaitAsync(stop) : Task.CompletedTask;
+        return _receipts.StoreAsync(closed).WaitAsync(stop);
     }
 }

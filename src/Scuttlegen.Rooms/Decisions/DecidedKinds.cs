@@ -42,7 +42,6 @@ internal sealed class DecidedKinds<TState>
     /// <summary>Stores the handlers that this build has, and forgets those that it retires.</summary>
     public async Task NoteBuildAsync(DateTimeOffset now)
     {
-        if (!_database.Has(HostTables.DecidedKind)) return;
         var stored = await ReadAsync().ConfigureAwait(false);
         foreach (var kind in _handled.Except(stored.Keys))
         {
@@ -71,6 +70,6 @@ internal sealed class DecidedKinds<TState>
     private string? TableOf(string kind) => EffectRoute.IsRowEdit(_types[kind]) ? kind[..kind.LastIndexOf('.')] : null;
 
     private async Task<Dictionary<string, long>> ReadAsync() => (await _database
-        .QueryAsync(HostTables.DecidedKind, "SELECT kind, since FROM decided_kind", static row => (row.GetString(0), row.GetInt64(1)))
+        .QueryAsync("SELECT kind, since FROM decided_kind", static row => (row.GetString(0), row.GetInt64(1)))
         .ConfigureAwait(false)).ToDictionary();
 }

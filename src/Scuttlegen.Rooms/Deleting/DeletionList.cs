@@ -52,8 +52,6 @@ internal sealed class DeletionList(Database database, TimeProvider time)
     /// <returns>Whether there was such a room.</returns>
     public Task<bool> BeginAsync(string room) => database.InTransactionAsync([room], async connection =>
     {
-        if (!database.Has(HostTables.DeletedRoom))
-            throw new InvalidOperationException("Deleting needs the table deleted_room. Let the host's role create tables at one start.");
         var found = await connection.QueryAsync(
             "DELETE FROM room WHERE name = @0 RETURNING genesis, epoch", static row => (NonceOf(row), row.GetInt64(1)), room)
             .ConfigureAwait(false);
@@ -80,7 +78,7 @@ internal sealed class DeletionList(Database database, TimeProvider time)
         if (await connection.QueryAsync(IsBegun, static _ => true, room, nonce).ConfigureAwait(false) is []) return false;
         await database.DeleteLogAsync(connection, room).ConfigureAwait(false);
         await FileList.AbandonAsync(connection, room, expired: Now / 1000).ConfigureAwait(false);
-        foreach (var table in HostTables.All.Where(table => table.GoesWithRoom && database.Has(table)))
+        foreach (var table in HostTables.All.Where(static table => table.GoesWithRoom))
             await connection.ExecuteAsync($"DELETE FROM {table.Name} WHERE room = @0", room).ConfigureAwait(false);
         return true;
     });
@@ -90,17 +88,16 @@ internal sealed class DeletionList(Database database, TimeProvider time)
 
     /// <summary>The deletions under some names, apart from those that a restore has undone.</summary>
     public Task<List<Deletion>> FindAsync(params List<string> rooms) => database.QueryAsync(
-        HostTables.DeletedRoom,
         $"SELECT name, nonce, state FROM deleted_room WHERE name IN ({Statements.ListOf(rooms.Count)}) AND state NOT IN (2, 3)",
         static row => new Deletion(row.GetString(0), (byte[])row[1], (DeletionState)row.GetInt32(2)),
         [.. rooms]);
 
     public async Task<bool> HasAsync(byte[] nonce) =>
-        await database.QueryAsync(HostTables.DeletedRoom, "SELECT 1 FROM deleted_room WHERE nonce = @0", static _ => true, nonce)
+        await database.QueryAsync("SELECT 1 FROM deleted_room WHERE nonce = @0", static _ => true, nonce)
             .ConfigureAwait(false) is not [];
 
     public Task<List<string>> FindBegunAsync() =>
-        database.QueryAsync(HostTables.DeletedRoom, "SELECT name FROM deleted_room WHERE state = 0", static row => row.GetString(0));
+        database.QueryAsync("SELECT name FROM deleted_room WHERE state = 0", static row => row.GetString(0));
 
     /// <summary>Takes back a tombstone that the backup may lack. If its room is back, the restore may have been meant to do that.</summary>
     public Task NoteReturnedAsync(string room, byte[] nonce) => database.InTransactionAsync([room], async connection =>
@@ -111,11 +108,10 @@ internal sealed class DeletionList(Database database, TimeProvider time)
         return await connection.ExecuteAsync(Add, room, nonce, (int)state, Now).ConfigureAwait(false);
     });
 
-    public async Task<bool> KeepAsync(string room) => database.Has(HostTables.DeletedRoom)
-        && await database.ExecuteAsync("UPDATE deleted_room SET state = 3 WHERE name = @0 AND state = 2", room).ConfigureAwait(false) > 0;
+    public async Task<bool> KeepAsync(string room) =>
+        await database.ExecuteAsync("UPDATE deleted_room SET state = 3 WHERE name = @0 AND state = 2", room).ConfigureAwait(false) > 0;
 
     public Task<List<RoomBacklog>> FindBacklogsAsync(int count) => database.QueryAsync(
-        HostTables.DeletedRoom,
         "SELECT name, since, state = 2 FROM deleted_room WHERE state IN (0, 2) LIMIT @0",
         static row =>
         {

@@ -8,9 +8,6 @@ namespace Scuttlegen.Rooms;
 /// </summary>
 internal abstract class Database : IDisposable
 {
-    /// <summary>The releases whose <see cref="HostTables"/> the host cannot use.</summary>
-    public HashSet<string> MissingReleases { get; } = [];
-
     /// <summary>Whether each write to a log stores the room's version with it. If not, an open room knows its version alone.</summary>
     public virtual bool StoresVersions => false;
 
@@ -60,13 +57,6 @@ internal abstract class Database : IDisposable
 
     public virtual Task<List<T>> QueryAsync<T>(string sql, Func<DbDataReader, T> read, params object[] values) =>
         UseAsync(connection => connection.QueryAsync(sql, read, values));
-
-    /// <summary>Whether the host can use a table, and all others of its release.</summary>
-    public bool Has(HostTable table) => !MissingReleases.Contains(table.Release);
-
-    /// <summary>Queries a table that may be missing. It then counts as empty.</summary>
-    public Task<List<T>> QueryAsync<T>(HostTable table, string sql, Func<DbDataReader, T> read, params object[] values) =>
-        Has(table) ? QueryAsync(sql, read, values) : Task.FromResult<List<T>>([]);
 
     public abstract void Dispose();
 }

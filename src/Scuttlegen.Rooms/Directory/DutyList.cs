@@ -35,7 +35,6 @@ internal sealed class DutyList(Database database)
 
     /// <summary>The closed rooms with a due schedule, the most overdue first.</summary>
     public Task<List<string>> FindAlarmedAsync(DateTimeOffset now) => database.QueryAsync(
-        HostTables.Duty,
         "SELECT name FROM duty JOIN room ON name = duty.room AND duty.epoch = room.epoch WHERE alarm <= @0 ORDER BY alarm LIMIT @1",
         static row => row.GetString(0),
         now.ToUnixTimeMilliseconds(),
@@ -52,25 +51,21 @@ internal sealed class DutyList(Database database)
     public Task NoteClosedAsync(ListedRoom room, DateTimeOffset? alarm, long checksum, long? decidedEnd) =>
         StoreAsync(room, room.Epoch, alarm?.ToUnixTimeMilliseconds() ?? Never, checksum, decidedEnd ?? 0);
 
-    private Task StoreAsync(ListedRoom room, long epoch, long alarm, long checksum, long end) => !database.Has(HostTables.Duty)
-        ? Task.CompletedTask
-        : database.ExecuteAsync(
-            """
-            INSERT INTO duty SELECT name, @2, @3, @4, @5 FROM room WHERE name = @0 AND epoch = @1
-            ON CONFLICT (room) DO UPDATE SET epoch = @2, alarm = @3, checksum = @4, decided_end = @5
-            """,
-            room.Name,
-            room.Epoch,
-            epoch,
-            alarm,
-            checksum,
-            end);
+    private Task StoreAsync(ListedRoom room, long epoch, long alarm, long checksum, long end) => database.ExecuteAsync(
+        """
+        INSERT INTO duty SELECT name, @2, @3, @4, @5 FROM room WHERE name = @0 AND epoch = @1
+        ON CONFLICT (room) DO UPDATE SET epoch = @2, alarm = @3, checksum = @4, decided_end = @5
+        """,
+        room.Name,
+        room.Epoch,
+        epoch,
+        alarm,
+        checksum,
+        end);
 
     private Task<List<WatchedRoom>> QueryAsync(string condition, params object[] values) => database.QueryAsync(
-        database.Has(HostTables.Duty)
-            ? "SELECT name, genesis, CASE WHEN duty.epoch = room.epoch THEN checksum END, decided_end "
-                + $"FROM room LEFT JOIN duty ON duty.room = name WHERE {condition}"
-            : $"SELECT name, genesis, NULL, NULL FROM room WHERE {condition}",
+        "SELECT name, genesis, CASE WHEN duty.epoch = room.epoch THEN checksum END, decided_end "
+            + $"FROM room LEFT JOIN duty ON duty.room = name WHERE {condition}",
         static row => new WatchedRoom(
             row.GetString(0), IdOf(row.GetString(0), Genesis.FromBytes((byte[])row[1]).Nonce.Span), row[2] as long?, row[3] as long? ?? 0),
         values);

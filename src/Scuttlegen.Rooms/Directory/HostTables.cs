@@ -2,12 +2,11 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>A table that a host has both in SQLite and in PostgreSQL.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Release">The release that has added it. A host uses the tables of one release only if it can use all of them.</param>
 /// <param name="Columns">
-/// Its definition, in SQL that both databases understand, with <c>{0}</c> for the collation of rooms' names. The tables of the first
-/// release have none here: they are part of each database's format.
+/// Its definition, in SQL that both databases understand, with <c>{0}</c> for the collation of rooms' names. It is <see langword="null"/>
+/// if each database defines the table in its own schema.
 /// </param>
-internal sealed record HostTable(string Name, string Release, string? Columns = null)
+internal sealed record HostTable(string Name, string? Columns = null)
 {
     /// <summary>A statement that follows the creation.</summary>
     public string? Index { get; init; }
@@ -19,96 +18,66 @@ internal sealed record HostTable(string Name, string Release, string? Columns = 
     public bool GoesWithRoom { get; init; }
 }
 
-/// <summary>
-/// The one list of a host's tables. Those of later releases do not raise the format, so earlier releases still open the database. A role
-/// that may not create them works without them, and the health check says so.
-/// </summary>
+/// <summary>The one list of a host's tables.</summary>
 internal static class HostTables
 {
-    private const string First = "0.3.0", Second = "0.4.0", Third = "0.5.0";
-
-    public static HostTable DeletedRoom { get; } = new("deleted_room", Second, """
-        name text COLLATE "{0}" NOT NULL, nonce bytea NOT NULL, state integer NOT NULL, since bigint NOT NULL, epoch bigint NOT NULL,
-        PRIMARY KEY (name, nonce), UNIQUE (state, name, nonce)
-        """);
-
-    public static HostTable Erasure { get; } =
-        new("erasure", Second, """room text COLLATE "{0}" PRIMARY KEY, mark bytea NOT NULL""") { GoesWithRoom = true };
-
-    public static HostTable Backlog { get; } = new("backlog", Second, """
-        room text COLLATE "{0}" NOT NULL, consumer text NOT NULL, since bigint NOT NULL, problem text NOT NULL,
-        has_failed integer NOT NULL, key text NOT NULL, cause text NOT NULL, PRIMARY KEY (room, consumer)
-        """)
-    {
-        Index = "CREATE INDEX IF NOT EXISTS worst_backlog ON backlog (has_failed DESC, since);",
-        GoesWithRoom = true,
-    };
-
-    public static HostTable FileRefusal { get; } = new("file_refusal", Second, """
-        room text NOT NULL, reference text NOT NULL, reason text NOT NULL, refused_at bigint NOT NULL, PRIMARY KEY (room, reference)
-        """)
-    {
-        GoesWithRoom = true,
-    };
-
-    public static HostTable Receipt { get; } = new("receipt", Second, """
-        room text COLLATE "{0}" NOT NULL, projection integer NOT NULL, epoch bigint NOT NULL, checksum bigint NOT NULL,
-        row_count bigint NOT NULL, PRIMARY KEY (room, projection)
-        """)
-    {
-        GoesWithRoom = true,
-    };
-
-    public static HostTable Duty { get; } = new("duty", Second, """
-        room text COLLATE "{0}" PRIMARY KEY, epoch bigint NOT NULL, alarm bigint NOT NULL, checksum bigint NOT NULL,
-        decided_end bigint NOT NULL, UNIQUE (alarm, room)
-        """)
-    {
-        GoesWithRoom = true,
-    };
-
-    public static HostTable LastRestore { get; } = new("last_restore", Second, "id bigint PRIMARY KEY, is_resumed integer NOT NULL");
-
-    public static HostTable Account { get; } = new("account", Second, """
-        person bytea PRIMARY KEY, id_hash bytea NOT NULL, id_source integer NOT NULL, UNIQUE (id_hash, person), UNIQUE (id_source, person)
-        """);
-
-    public static HostTable UserAlias { get; } =
-        new("user_alias", Second, "alias bytea PRIMARY KEY, id_hash bytea NOT NULL UNIQUE, id bytea NOT NULL");
-
-    public static HostTable SignIn { get; } = new("sign_in", Second, """
-        key bytea PRIMARY KEY, claims bytea NOT NULL, fingerprint bytea, issued_at bigint NOT NULL, connected_at bigint NOT NULL
-        """);
-
-    public static HostTable DecidedKind { get; } = new("decided_kind", Third, "kind text PRIMARY KEY, since bigint NOT NULL");
-
     /// <summary>All tables apart from <c>host</c>, whose one row differs between the databases.</summary>
     public static IReadOnlyList<HostTable> All { get; } =
     [
-        new("room", First) { Flag = "resumes" },
-        new("person", First),
-        new("device", First) { Flag = "is_removed" },
-        new("member", First) { GoesWithRoom = true },
-        new("file", First),
-        new("file_scan", First),
-        DeletedRoom,
-        Erasure,
-        Backlog,
-        FileRefusal,
-        Receipt,
-        Duty,
-        LastRestore,
-        new("device_return", Second, "key bytea PRIMARY KEY, restore_id bigint NOT NULL, refused_rooms text NOT NULL"),
-        Account,
-        UserAlias,
-        SignIn,
-        new("replaced_claims", Second, """
-            person bytea PRIMARY KEY, claims bytea NOT NULL, replaced_at bigint NOT NULL, outdated bytea NOT NULL
+        new("room") { Flag = "resumes" },
+        new("person"),
+        new("device") { Flag = "is_removed" },
+        new("member") { GoesWithRoom = true },
+        new("file"),
+        new("file_scan"),
+        new("deleted_room", """
+            name text COLLATE "{0}" NOT NULL, nonce bytea NOT NULL, state integer NOT NULL, since bigint NOT NULL, epoch bigint NOT NULL,
+            PRIMARY KEY (name, nonce), UNIQUE (state, name, nonce)
             """),
-        DecidedKind,
+        new("erasure", """room text COLLATE "{0}" PRIMARY KEY, mark bytea NOT NULL""") { GoesWithRoom = true },
+        new("backlog", """
+            room text COLLATE "{0}" NOT NULL, consumer text NOT NULL, since bigint NOT NULL, problem text NOT NULL,
+            has_failed integer NOT NULL, key text NOT NULL, cause text NOT NULL, PRIMARY KEY (room, consumer)
+            """)
+        {
+            Index = "CREATE INDEX IF NOT EXISTS worst_backlog ON backlog (has_failed DESC, since);",
+            GoesWithRoom = true,
+        },
+        new("file_refusal", """
+            room text NOT NULL, reference text NOT NULL, reason text NOT NULL, refused_at bigint NOT NULL, PRIMARY KEY (room, reference)
+            """)
+        {
+            GoesWithRoom = true,
+        },
+        new("receipt", """
+            room text COLLATE "{0}" NOT NULL, projection integer NOT NULL, epoch bigint NOT NULL, checksum bigint NOT NULL,
+            row_count bigint NOT NULL, PRIMARY KEY (room, projection)
+            """)
+        {
+            GoesWithRoom = true,
+        },
+        new("duty", """
+            room text COLLATE "{0}" PRIMARY KEY, epoch bigint NOT NULL, alarm bigint NOT NULL, checksum bigint NOT NULL,
+            decided_end bigint NOT NULL, UNIQUE (alarm, room)
+            """)
+        {
+            GoesWithRoom = true,
+        },
+        new("last_restore", "id bigint PRIMARY KEY, is_resumed integer NOT NULL"),
+        new("device_return", "key bytea PRIMARY KEY, restore_id bigint NOT NULL, refused_rooms text NOT NULL"),
+        new("account", """
+            person bytea PRIMARY KEY, id_hash bytea NOT NULL, id_source integer NOT NULL,
+            UNIQUE (id_hash, person), UNIQUE (id_source, person)
+            """),
+        new("user_alias", "alias bytea PRIMARY KEY, id_hash bytea NOT NULL UNIQUE, id bytea NOT NULL"),
+        new("sign_in", """
+            key bytea PRIMARY KEY, claims bytea NOT NULL, fingerprint bytea, issued_at bigint NOT NULL, connected_at bigint NOT NULL
+            """),
+        new("replaced_claims", "person bytea PRIMARY KEY, claims bytea NOT NULL, replaced_at bigint NOT NULL, outdated bytea NOT NULL"),
+        new("decided_kind", "kind text PRIMARY KEY, since bigint NOT NULL"),
     ];
 
-    /// <summary>The tables of the later releases.</summary>
+    /// <summary>The tables that a stored database may lack. Opening it creates them.</summary>
     public static IEnumerable<HostTable> Added => All.Where(static table => table.Columns is not null);
 
     /// <summary>The statements that create tables where they are missing.</summary>

@@ -49,9 +49,7 @@ internal sealed class RoomList(Database database, string build)
     /// <exception cref="IOException">A room with this name is being deleted.</exception>
     public Task<bool> AddAsync(string name, Genesis genesis, bool isDue) => database.InTransactionAsync([name], async connection =>
     {
-        var epoch = database.Has(HostTables.DeletedRoom)
-            ? await DeletionList.FindFirstEpochAsync(connection, name).ConfigureAwait(false)
-            : 0;
+        var epoch = await DeletionList.FindFirstEpochAsync(connection, name).ConfigureAwait(false);
 
         // Write even if the room exists: a failed attempt may have left a row that no standby has, and only a write waits for that.
         var version = NewVersion();
@@ -72,15 +70,14 @@ internal sealed class RoomList(Database database, string build)
     /// <summary>Looks some rooms up in one query.</summary>
     public Task<List<RoomNews>> FindNewsAsync(List<string> names) => database.QueryAsync(
         $"""
-        SELECT name, genesis, {database.RoomVersion},
-          {(database.Has(HostTables.Erasure) ? "(SELECT mark FROM erasure WHERE room = name)" : "NULL")}
+        SELECT name, genesis, {database.RoomVersion}, (SELECT mark FROM erasure WHERE room = name)
         FROM room WHERE name IN ({Statements.ListOf(names.Count)})
         """,
         static row => new RoomNews(row.GetString(0), Genesis.FromBytes((byte[])row[1]).Nonce, (byte[])row[2], row[3] as byte[]),
         [.. names]);
 
     /// <summary>Gives a room a new <see cref="RoomNews.Erasure"/>.</summary>
-    public Task NoteErasedAsync(string name) => !database.Has(HostTables.Erasure) ? Task.CompletedTask : database.ExecuteAsync(
+    public Task NoteErasedAsync(string name) => database.ExecuteAsync(
         "INSERT INTO erasure SELECT name, @1 FROM room WHERE name = @0 ON CONFLICT (room) DO UPDATE SET mark = @1", name, NewVersion());
 
     public async Task<Genesis?> FindGenesisAsync(string name) => (await database.QueryAsync(

@@ -212,12 +212,12 @@ internal sealed class SqliteFolder : Database
                 _ => throw new IOException("It is the database of another application."),
             };
         }).ConfigureAwait(false);
-        await InTransactionAsync([], static sql => sql.ExecuteAsync(HostTables.Create(HostTables.Added))).ConfigureAwait(false);
+        await InTransactionAsync([], static sql => sql.ExecuteAsync(HostTables.Create(HostTables.Added) + SignInList.Migration))
+            .ConfigureAwait(false);
 
         // Nothing else shows that a snapshot was restored, or that the files were overwritten.
         var restored = Path.Combine(_folder, "restored");
-        if (File.Exists(restored))
-            await InTransactionAsync([], static sql => RestoreList.NoteRestoredAsync(sql, hasTable: true)).ConfigureAwait(false);
+        if (File.Exists(restored)) await InTransactionAsync([], RestoreList.NoteRestoredAsync).ConfigureAwait(false);
         File.Delete(restored);
     }
 }

@@ -45,7 +45,6 @@ internal sealed class FileList(Database database)
 
     /// <summary>The limit for which an upload of a file was refused, if one was. A later reservation outdates it.</summary>
     public async Task<string?> FindRefusalAsync(string room, Attachment file) => (await database.QueryAsync(
-        HostTables.FileRefusal,
         "SELECT reason FROM file_refusal WHERE room = @0 AND reference = @1", static row => row.GetString(0), room, file.ToString())
         .ConfigureAwait(false)).SingleOrDefault();
 
@@ -70,8 +69,7 @@ internal sealed class FileList(Database database)
             if (state != FileState.Reserved
                 && await FindExcessAsync(connection, room, file.Length, bytes, person, limits).ConfigureAwait(false) is { } excess)
             {
-                if (notesRefusal && database.Has(HostTables.FileRefusal))
-                    await NoteRefusedAsync(connection, room, file, excess, now).ConfigureAwait(false);
+                if (notesRefusal) await NoteRefusedAsync(connection, room, file, excess, now).ConfigureAwait(false);
                 return (state, excess);
             }
 

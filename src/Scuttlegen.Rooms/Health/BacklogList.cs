@@ -17,17 +17,15 @@ internal sealed class BacklogList(Database database)
     public static string NameOfProjection(int number) => $"projection/{number}";
 
     public Task<List<Backlog>> FindAsync(string room) =>
-        database.QueryAsync(HostTables.Backlog, $"{Select} WHERE room = @0", static row => Read(row).Backlog, room);
+        database.QueryAsync($"{Select} WHERE room = @0", static row => Read(row).Backlog, room);
 
     /// <summary>Failures first, then the oldest.</summary>
     public Task<List<RoomBacklog>> FindWorstAsync(int count) =>
-        database.QueryAsync(HostTables.Backlog, $"{Select} ORDER BY has_failed DESC, since LIMIT @0", Read, count);
+        database.QueryAsync($"{Select} ORDER BY has_failed DESC, since LIMIT @0", Read, count);
 
     /// <summary>Replaces the rows of a room, unless it was opened again meanwhile.</summary>
     public Task ReplaceAsync(ListedRoom room, IReadOnlyList<Backlog> backlogs) => database.InTransactionAsync([], async connection =>
     {
-        if (!database.Has(HostTables.Backlog)) return false;
-
         // This also makes the next opening wait for the commit.
         const string Hold = "UPDATE room SET epoch = epoch WHERE name = @0 AND epoch = @1";
         if (await connection.ExecuteAsync(Hold, room.Name, room.Epoch).ConfigureAwait(false) == 0) return false;
@@ -49,9 +47,7 @@ internal sealed class BacklogList(Database database)
     });
 
     /// <summary>Lets the host look at all listed rooms again. Another build may have done their work, or may be able to.</summary>
-    public Task MarkDueAsync() => database.Has(HostTables.Backlog)
-        ? database.ExecuteAsync("UPDATE room SET due = 1 WHERE due = 0 AND name IN (SELECT room FROM backlog)")
-        : Task.CompletedTask;
+    public Task MarkDueAsync() => database.ExecuteAsync("UPDATE room SET due = 1 WHERE due = 0 AND name IN (SELECT room FROM backlog)");
 
     /// <summary>PostgreSQL refuses U+0000 and lone surrogates, and a message may quote the very text that a database has refused.</summary>
     private static string ToStored(string text) =>

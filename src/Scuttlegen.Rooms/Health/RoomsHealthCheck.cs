@@ -6,10 +6,6 @@ namespace Scuttlegen.Rooms;
 internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthCheck
 {
     private const int MostNamed = 5;
-    private const string NoReports = "The host cannot use the tables that were added after 0.3.0. So it does not watch the work of "
-        + "closed rooms, tell devices of a restore, keep the claims of each device, or delete users. " + Grant;
-    private const string NoKinds = "The host cannot use the table decided_kind, so a build without a handler would not wait. " + Grant;
-    private const string Grant = "Grant its role CREATE on its schema, or all rights on its tables, and restart it.";
 
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
@@ -35,8 +31,6 @@ internal sealed class RoomsHealthCheck<TState>(RoomHost<TState> host) : IHealthC
         };
         var problems = new List<string>();
         if (failure is not null) problems.Add("The host's database does not answer.");
-        if (!host.Parts.Database.Has(HostTables.Backlog)) problems.Add(NoReports);
-        else if (host.Parts.Decisions is not null && !host.Parts.Database.Has(HostTables.DecidedKind)) problems.Add(NoKinds);
         if (stuckRooms > 0) problems.Add($"Rooms with a problem: {stuckRooms}{(host.Progress.MayHaveMore ? " or more" : "")}.");
         var named = host.Progress.StuckOf(unfinished).Take(MostNamed);
         problems.AddRange(named.Select(static work => $"{work.Room}: {work.Problem} Since {work.Since:u}."));

@@ -75,7 +75,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
     /// <summary>Whether a later version of the application has accepted an update that this one cannot read.</summary>
     public bool NeedsLaterVersion => _log.IsTooOld;
 
-    private bool IsWorkDone => _all.TrueForAll(static work => work.IsDone) && !_work.LacksAlarm;
+    private bool IsWorkDone => _all.TrueForAll(static work => work.IsDone);
 
     /// <param name="host">The host.</param>
     /// <param name="name">A room that exists.</param>

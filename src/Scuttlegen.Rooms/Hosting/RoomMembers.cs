@@ -95,7 +95,7 @@ internal sealed class RoomMembers<TState>(HostParts<TState> host, string room, M
     /// <summary>Deletes the users whose deletion a device has returned with this room, and the restored database lacks.</summary>
     public async Task RecoverDeletionsAsync()
     {
-        if (!host.Settings.HasOwner || !host.Database.Has(HostTables.Account)) return;
+        if (!host.Settings.HasOwner) return;
         var state = host.Settings.AccessIn(store.State);
         foreach (var (person, described) in state.Persons)
         {

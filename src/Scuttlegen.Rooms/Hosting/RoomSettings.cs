@@ -71,12 +71,12 @@ internal sealed record RoomSettings<TState>(
         .. Projections.Select(static projection => projection.Build),
         .. Effects.Select(static effect => Uri.EscapeDataString(effect.Name)).Order(StringComparer.Ordinal),
 
-        // A host of 0.4.0 lists no doubts. After a rollback, each room has to be opened to list them again.
+        // A database that 0.4.0 has left lists no doubts. It lacks this mark, so each room is opened once to list them.
         .. Effects.Take(1).Select(static _ => "+doubts"),
         .. Duties.Build,
         .. Checkpoints?.Horizon is { } horizon ? [$"+{horizon}"] : (string[])[],
 
-        // Nor does it wait for a handler that it lacks, so each room has to be compared with the database.
+        // Its rooms may also have accepted updates without a handler, so each is compared with the application's database.
         .. Duties.Decisions.Select(static decision => $"+{Uri.EscapeDataString($"{decision.Action}")}").Order(StringComparer.Ordinal),
     ]);
 

@@ -14,12 +14,11 @@ internal sealed class RestoreList(Database database, UserList users)
     public long LastId => _last?.Id ?? 0;
 
     /// <summary>Lets each room pause, as one does that has lost updates. The host opens them, so that its health says so.</summary>
-    public static async Task<int> NoteRestoredAsync(DbConnection connection, bool hasTable)
+    public static async Task<int> NoteRestoredAsync(DbConnection connection)
     {
         // A counter would repeat if one backup is restored twice.
         var id = BitConverter.ToInt64(RoomList.NewVersion());
-        if (hasTable)
-            await connection.ExecuteAsync("DELETE FROM last_restore; INSERT INTO last_restore VALUES (@0, 0)", id).ConfigureAwait(false);
+        await connection.ExecuteAsync("DELETE FROM last_restore; INSERT INTO last_restore VALUES (@0, 0)", id).ConfigureAwait(false);
         const string Pause = "UPDATE room SET resumes = FALSE, updates = @0, epoch = epoch + 1, due = due + 1";
         return await connection.ExecuteAsync(Pause, long.MaxValue).ConfigureAwait(false);
     }
@@ -28,15 +27,13 @@ internal sealed class RestoreList(Database database, UserList users)
     public async Task<bool> RefreshAsync()
     {
         var found = await database.QueryAsync(
-            HostTables.LastRestore,
             "SELECT id, is_resumed FROM last_restore", static row => new Restore(row.GetInt64(0), row.GetInt32(1) != 0))
             .ConfigureAwait(false);
         var last = found.SingleOrDefault();
         return Interlocked.Exchange(ref _last, last)?.Id != last?.Id;
     }
 
-    public Task NoteResumedAsync() =>
-        database.Has(HostTables.LastRestore) ? database.ExecuteAsync("UPDATE last_restore SET is_resumed = 1") : Task.CompletedTask;
+    public Task NoteResumedAsync() => database.ExecuteAsync("UPDATE last_restore SET is_resumed = 1");
 
     /// <summary>The id of the last restore, unless a device has returned its rooms since.</summary>
     public async Task<long?> FindAwaitingAsync(PeerId key) => _last is null ? null : (await database.QueryAsync<long?>(
@@ -51,7 +48,6 @@ internal sealed class RestoreList(Database database, UserList users)
         string.Join(' ', refusedRooms));
 
     public Task<List<DeviceReturn>> ListAsync() => database.QueryAsync(
-        HostTables.LastRestore,
         """
         SELECT device.key, claims, connected_at, refused_rooms
         FROM last_restore CROSS JOIN device JOIN person ON person.id = device.person

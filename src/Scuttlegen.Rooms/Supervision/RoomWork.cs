@@ -61,9 +61,6 @@ internal sealed class RoomWork<TState>
     public HostTroubles Troubles =>
         (Mirrors?.IsFailing == true ? HostTroubles.MirrorFails : 0) | (_decider?.IsFailing == true ? HostTroubles.DecisionFails : 0);
 
-    /// <summary>Without its table the host cannot set an alarm, so such a room has to stay due.</summary>
-    public bool LacksAlarm => Alarm is not null && !_host.Database.Has(HostTables.Duty);
-
     private DateTimeOffset? Alarm => _schedules.Min(static schedule => schedule.Next);
 
     /// <summary>Says why the work stalls all devices, if it does.</summary>

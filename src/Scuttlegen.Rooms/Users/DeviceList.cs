@@ -35,7 +35,7 @@ internal sealed class DeviceList(Database database, UserList users)
             var bound = await FindAsync(connection, key).ConfigureAwait(false);
             if (await FindRefusalAsync(connection, key, bound, user).ConfigureAwait(false) is { } refusal) return refusal;
             var person = bound?.Person ?? user.Person;
-            if (database.Has(HostTables.SignIn)) await SignInList.StoreAsync(connection, person, key, user, now).ConfigureAwait(false);
+            await SignInList.StoreAsync(connection, key, user, now).ConfigureAwait(false);
             await users.StoreAsync(connection, person, user.Presented).ConfigureAwait(false);
             await connection.ExecuteAsync(
                 "INSERT INTO device (key, person, connected_at) VALUES (@0, @1, @2) ON CONFLICT (key) DO UPDATE SET connected_at = @2",
@@ -58,7 +58,7 @@ internal sealed class DeviceList(Database database, UserList users)
         // Write even if the key is removed: a failed attempt may have left a mark that no standby has.
         var before = await FindAsync(connection, key).ConfigureAwait(false);
         await connection.ExecuteAsync("UPDATE device SET is_removed = TRUE WHERE key = @0", key).ConfigureAwait(false);
-        if (database.Has(HostTables.SignIn)) await connection.ExecuteAsync("DELETE FROM sign_in WHERE key = @0", key).ConfigureAwait(false);
+        await connection.ExecuteAsync("DELETE FROM sign_in WHERE key = @0", key).ConfigureAwait(false);
         if (before is not { IsRemoved: false }) return 0;
         return await connection.ExecuteAsync(
             """

@@ -6,26 +6,28 @@ namespace Scuttlegen.Rooms;
 /// <summary>Keeps the claims of each device's last sign-in, and those with which the application has replaced a user's claims.</summary>
 internal sealed class SignInList(Database database)
 {
-    private const int MaxOutdated = 2 * DeviceList.MaxDevices;
+    /// <summary>
+    /// Gives each device that 0.3.0 has served last the claims of its person, because that release stored no others. It runs when the
+    /// database is opened, and leaves a sign-in alone that another instance has stored meanwhile.
+    /// </summary>
+    public const string Migration = $"""
+        INSERT INTO sign_in SELECT key, claims, NULL, connected_at, connected_at FROM device JOIN person ON id = device.person
+        WHERE NOT is_removed
+          AND NOT EXISTS (SELECT 1 FROM sign_in WHERE sign_in.key = device.key AND sign_in.connected_at = device.connected_at)
+        {Overwrite} WHERE sign_in.connected_at < excluded.connected_at
+        """;
 
-    // 0.3.0 stores only a person's last claims. If it has served a device since, the times of connection differ.
-    private const string IsCurrent = "sign_in.key = device.key AND sign_in.connected_at = device.connected_at";
+    private const int MaxOutdated = 2 * DeviceList.MaxDevices;
 
     private const string Overwrite = """
         ON CONFLICT (key) DO UPDATE SET claims = excluded.claims, fingerprint = excluded.fingerprint,
           issued_at = excluded.issued_at, connected_at = excluded.connected_at
         """;
 
-    private const string CopyFromPerson = $"""
-        INSERT INTO sign_in SELECT key, claims, NULL, connected_at, connected_at FROM device JOIN person ON id = device.person
-        WHERE id = @0 AND NOT is_removed AND NOT EXISTS (SELECT 1 FROM sign_in WHERE {IsCurrent}) {Overwrite}
-        """;
-
-    /// <summary>Stores the sign-in of a device. Call it before the rows of the device and its person change.</summary>
-    public static Task StoreAsync(DbConnection connection, PeerId person, PeerId key, SignedInUser user, DateTimeOffset now) =>
+    /// <summary>Stores the sign-in of a device.</summary>
+    public static Task StoreAsync(DbConnection connection, PeerId key, SignedInUser user, DateTimeOffset now) =>
         connection.ExecuteAsync(
-            $"{CopyFromPerson}; INSERT INTO sign_in VALUES (@1, @2, @3, @4, @5) {Overwrite}",
-            person,
+            $"INSERT INTO sign_in VALUES (@0, @1, @2, @3, @4) {Overwrite}",
             key,
             user.ClaimsToBytes(),
             user.ComputeFingerprint(),
@@ -47,13 +49,10 @@ internal sealed class SignInList(Database database)
 
     /// <summary>The devices of a person that are not removed, the one with the newest claims first.</summary>
     public Task<List<(PeerId Key, byte[] Claims)>> OfAsync(PeerId person) => database.QueryAsync(
-        database.Has(HostTables.SignIn)
-            ? $"""
-                SELECT device.key, coalesce(sign_in.claims, person.claims)
-                FROM device JOIN person ON id = device.person LEFT JOIN sign_in ON {IsCurrent} WHERE id = @0 AND NOT is_removed
-                ORDER BY coalesce(issued_at, device.connected_at) DESC, device.connected_at DESC, device.key
-                """
-            : "SELECT key, claims FROM device JOIN person ON id = device.person WHERE id = @0 AND NOT is_removed ORDER BY key",
+        """
+        SELECT key, claims FROM device JOIN sign_in USING (key) WHERE person = @0 AND NOT is_removed
+        ORDER BY issued_at DESC, device.connected_at DESC, key
+        """,
         static row => (new PeerId((byte[])row[0]), (byte[])row[1]),
         person);
 
@@ -73,8 +72,7 @@ internal sealed class SignInList(Database database)
         var earlier = (await FindReplacedAsync(sql, person).ConfigureAwait(false))?.Outdated ?? [];
         var outdated = inUse.Concat(earlier.Chunk(SignedInUser.FingerprintSize)).DistinctBy(Convert.ToHexString).Take(MaxOutdated);
         return await sql.ExecuteAsync(
-            $"""
-            {CopyFromPerson};
+            """
             UPDATE sign_in SET claims = @1 WHERE key IN (SELECT key FROM device WHERE person = @0);
             INSERT INTO replaced_claims SELECT id, @1, @2, @3 FROM person WHERE id = @0 AND length(claims) > 0
             ON CONFLICT (person) DO UPDATE SET claims = @1, replaced_at = @2, outdated = @3

@@ -48,7 +48,6 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
 
     public async Task<SignedInUser> ResolveAsync(DbConnection connection, SignedInUser user)
     {
-        if (!database.Has(HostTables.Account)) return user;
         if (AreIdsUnique)
         {
             var persons = await FindAsync(connection, IdOf(user.Presented)!).ConfigureAwait(false);
@@ -60,11 +59,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
     }
 
     /// <summary>The persons with an id, also deleted ones.</summary>
-    public Task<List<PeerId>> FindAsync(string id)
-    {
-        CheckTables();
-        return database.UseAsync(connection => FindAsync(connection, id));
-    }
+    public Task<List<PeerId>> FindAsync(string id) => database.UseAsync(connection => FindAsync(connection, id));
 
     /// <summary>The persons for whom the application's code passes a principal.</summary>
     /// <exception cref="ArgumentException">The user has no id.</exception>
@@ -86,14 +81,13 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
         const string OfDevice = "SELECT claims FROM device JOIN person ON id = device.person WHERE key = @0";
         if (await database.QueryAsync(OfDevice, row => IdOf((byte[])row[0]), key).ConfigureAwait(false) is [var id]) return id;
         return (await database.QueryAsync(
-            HostTables.UserAlias, "SELECT id FROM user_alias WHERE alias = @0", static row => Encoding.UTF8.GetString((byte[])row[0]), key)
+            "SELECT id FROM user_alias WHERE alias = @0", static row => Encoding.UTF8.GetString((byte[])row[0]), key)
             .ConfigureAwait(false)).SingleOrDefault();
     }
 
     /// <summary>The device keys of the users with an id, and the alias that the host uses for them, now or in its first dispatch.</summary>
     public async Task<List<PeerId>> FindAuthorsAsync(string id)
     {
-        if (!database.Has(HostTables.UserAlias)) return [];
         const string Keys = "SELECT key FROM device JOIN account USING (person) WHERE id_hash = @0";
         var keys = await database.QueryAsync(Keys, static row => new PeerId((byte[])row[0]), HashOf(id)).ConfigureAwait(false);
         return [.. keys, new PeerId(await AliasOfAsync(id).ConfigureAwait(false))];
@@ -102,7 +96,6 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
     /// <summary>The random bytes that stand for a user in logs. Devices get those logs, and must not learn the id.</summary>
     public async Task<byte[]> AliasOfAsync(string id)
     {
-        CheckTables();
         const string Find = "SELECT alias FROM user_alias WHERE id_hash = @0";
         while (true)
         {
@@ -128,14 +121,12 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
     {
         const string Sql = "INSERT INTO person (id, claims) VALUES (@0, @1) ON CONFLICT (id) DO UPDATE SET claims = @1";
         await connection.ExecuteAsync(Sql, person, SignedInUser.Encode(user)).ConfigureAwait(false);
-        if (database.Has(HostTables.Account)) await IndexAsync(connection, person, user).ConfigureAwait(false);
+        await IndexAsync(connection, person, user).ConfigureAwait(false);
     }
 
-    /// <summary>Indexes the persons that 0.3.0 has stored, and those whose ids have changed with the application's function.</summary>
+    /// <summary>Indexes the persons that 0.3.0 has stored without an index, and those whose ids change with the function.</summary>
     public async Task IndexAllAsync()
     {
-        if (AreIdsUnique) CheckTables();
-
         // Nothing shows whether a function has changed, so it is asked about everybody.
         var sql = $"""
             SELECT id, claims, id_hash FROM person LEFT JOIN account ON account.person = id
@@ -143,7 +134,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
             ORDER BY id LIMIT {PersonsPerQuery}
             """;
         var after = default(PeerId);
-        while (await database.QueryAsync(HostTables.Account, sql, Read, after).ConfigureAwait(false) is [_, ..] page)
+        while (await database.QueryAsync(sql, Read, after).ConfigureAwait(false) is [_, ..] page)
         {
             after = page[^1].Person;
             await database.InTransactionAsync([], async connection =>
@@ -205,7 +196,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
     {
         var person = SignedInUser.PersonOf(user)!.Value;
         if (await database.UseAsync(connection => FindClaimsAsync(connection, person)).ConfigureAwait(false) is not null) return [person];
-        if (!database.Has(HostTables.Account) || SourceOf(user) != IdSource.LocalClaim) return [];
+        if (SourceOf(user) != IdSource.LocalClaim) return [];
 
         // A claim that a job makes names no issuer. But if users also sign in locally, this may be a namesake of a provider's user.
         const string AnyLocal = "SELECT 1 FROM account WHERE id_source = @0 LIMIT 1";
@@ -214,7 +205,7 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
         return !mayBeLocal && await FindAsync(id).ConfigureAwait(false) is [var only] ? [only] : [];
     }
 
-    /// <summary>Prefers the person that the user has without the function, so that a rollback finds it. Another user may have it.</summary>
+    /// <summary>Prefers the person that the user has without the function, which may be removed again. Another user may have it.</summary>
     private async Task<PeerId> ChoosePersonAsync(DbConnection connection, ClaimsPrincipal user)
     {
         var id = IdOf(user)!;
@@ -228,12 +219,6 @@ internal sealed class UserList(Database database, Func<ClaimsPrincipal, string?>
         person,
         HashOf(IdOf(user)!),
         (int)SourceOf(user));
-
-    private void CheckTables()
-    {
-        if (!database.Has(HostTables.Account))
-            throw new IOException("The host lacks the tables for users' ids. Grant its role CREATE on its schema, and restart it.");
-    }
 
     // These numbers are stored.
     private enum IdSource

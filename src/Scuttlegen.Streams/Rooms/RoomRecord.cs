@@ -11,18 +11,16 @@ internal sealed record RoomRecord(Genesis Genesis, byte[] Version, int Pending, 
 {
     public const int Unknown = -1;
 
-    // Stands for no summary before a later field. To 0.4.0, it is a summary of another version.
+    // Stands for no summary before a later field.
     private static readonly StoredSummary NoSummary = new("\0", "");
 
-    /// <summary>Follows the array, as two texts. 0.3.0 ignores it, and drops it when it opens the room, so it leaves none stale.</summary>
+    /// <summary>Follows the array, as two texts.</summary>
     public StoredSummary? Summary { get; init; }
 
     /// <summary>How many verdicts the room had at closing. It follows the summary, unless it is 0.</summary>
     public long Decided { get; init; }
 
-    /// <summary>
-    /// Set while the room's log is only a copy in the index; it then follows <see cref="Decided"/>. 0.4.0 sees no version, and syncs.
-    /// </summary>
+    /// <summary>Set while the room's log is only a copy in the index; it then follows <see cref="Decided"/>.</summary>
     public byte[]? CopyVersion { get; init; }
 
     /// <exception cref="WireFormatException">The bytes are malformed.</exception>
