@@ -3,24 +3,24 @@ using ReleaseProgram;
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>
-/// A room with peers of releases since 0.2.0 and of this version, which all hear each other. Each peer is an <see cref="ApplicationPeer"/>.
-/// It is <see langword="dynamic"/>, because each release has that class in its own assembly.
+/// A room of peers that all hear each other. Each is an <see cref="ApplicationPeer"/>. It is <see langword="dynamic"/>, because the last
+/// release has that class in its own assembly.
 /// </summary>
 internal sealed class ApplicationPeers : IAsyncDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("scuttlegen-peers-");
     private volatile object[] _peers = [];
 
-    /// <summary>The releases that have such a peer.</summary>
-    public static IEnumerable<string> Versions => Release.Having(Path.Combine("peer", "OlderApplication.dll"));
+    /// <summary>The folder with the logs.</summary>
+    public string Folder => _folder.FullName;
 
     /// <summary>Opens a peer with a log in SQLite. A later peer with the same number has the same key and the same log.</summary>
-    /// <param name="release">Its release; <see langword="null"/> for this version.</param>
     /// <param name="number">The number of its key. The first one is the owner.</param>
     /// <param name="configure">Sets further properties of the peer.</param>
-    public async Task<dynamic> OpenAsync(Release? release, int number, Action<dynamic>? configure = null)
+    /// <param name="isOfLastRelease">Whether it runs the code of the last release.</param>
+    public async Task<dynamic> OpenAsync(int number, Action<dynamic>? configure = null, bool isOfLastRelease = false)
     {
-        dynamic peer = Activator.CreateInstance(release?.Assemblies.TypeOf(typeof(ApplicationPeer)) ?? typeof(ApplicationPeer))!;
+        dynamic peer = isOfLastRelease ? LastRelease.Create<ApplicationPeer>() : new ApplicationPeer();
         object sender = peer;
         peer.Number = number;
         peer.Path = Path.Combine(_folder.FullName, $"{number}.sqlite");

@@ -14,7 +14,7 @@ public sealed class ArchiveTests
     public static TheoryData<string, string> Archives =>
         Release.With(ReleaseFiles.Archives.Select(static archive => (archive.Name, archive.FileName)));
 
-    public static TheoryData<string> Versions => [.. ApplicationPeers.Versions];
+    public static TheoryData<string> Versions => MixedLogTests.VersionsWithCuts;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -40,16 +40,18 @@ public sealed class ArchiveTests
         await UntilAsync(second, expected);
     }
 
-    /// <summary>No two peers are online together, so each has only the archive.</summary>
+    /// <summary>The release and a later one have written to the archive in turn, and each has cut it twice.</summary>
     [Theory]
     [MemberData(nameof(Versions))]
-    public async Task Both_versions_write_to_one_archive_and_cut_it_in_turn(string version)
+    public async Task An_archive_that_two_releases_have_cut_in_turn_is_read_and_cut_again(string version)
     {
         await using var server = await NatsServer.StartAsync(JetStream);
         await using var room = new ApplicationPeers();
-        for (var round = 0; round < 4; round++)
+        MixedLogTests.Extract(version, room.Folder);
+        await RestoreAsync(server, File.ReadAllLines(Path.Combine(room.Folder, "turns.jetstream.txt")));
+        for (var round = 4; round < 6; round++)
         {
-            var peer = await room.OpenAsync(round % 2 == 0 ? null : new Release(version), 1, peer =>
+            var peer = await room.OpenAsync(1, peer =>
             {
                 peer.Nats = server.Url;
                 peer.Path = null;
@@ -64,7 +66,7 @@ public sealed class ArchiveTests
         }
     }
 
-    /// <summary>A store connects in the background, and cannot flush before. Each release has its own type of exception.</summary>
+    /// <summary>A store connects in the background, and cannot flush before.</summary>
     internal static async Task<bool> TryFlushAsync(Task flushing)
     {
         try
@@ -72,7 +74,7 @@ public sealed class ArchiveTests
             await flushing;
             return true;
         }
-        catch (Exception exception) when (exception.GetType().Name == nameof(TransportUnavailableException))
+        catch (TransportUnavailableException)
         {
             return false;
         }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ReleaseProgram;
 using Scuttlegen.Nats;
 using Scuttlegen.Tests;
@@ -87,6 +88,31 @@ public sealed class ClockOrderHostingTests : IDisposable
 
         await ann.DispatchAsync(new ChoreAdded("later"), Cancel);
         await UntilAsync(ben, 2);
+    }
+
+    [Fact]
+    public async Task A_peer_without_the_switch_reports_the_new_times_and_takes_them_with_a_raised_lead()
+    {
+        var (path, refusals) = (Path.Combine(_folder.FullName, "old.sqlite"), new ConcurrentQueue<string>());
+        await using var timed = await TimedBoardStore.OpenAsync(o => Join(o, 1, isUnsigned: true), Cancel);
+        await using (var old = await BoardStore.OpenAsync(o => Join(o, 2, isUnsigned: true).UseSqlite(path), Cancel))
+        {
+            using var subscription = old.SubscribeToEvents(happened => refusals.Enqueue(happened.Message));
+            timed.Dispatch(new CardAdded("new"));
+            old.Dispatch(new CardAdded("old"));
+            await Eventually.Holds(() => timed.State.Cards.Count == 2
+                && refusals.Any(static message => message.Contains("is more than 4294967296", StringComparison.Ordinal)));
+            Assert.Equal("old", Assert.Single(old.State.Cards).Title);
+        }
+
+        await using var raised = await BoardStore.OpenAsync(
+            o => Join(o with { MaxClockLead = 100_000UL << 30 }, 2, isUnsigned: true).UseSqlite(path), Cancel);
+        await Eventually.Holds(() => raised.State.Cards.Count == 2);
+        raised.Dispatch(new CardAdded("answer"));
+        await Eventually.Holds(() => timed.State.Cards.Count == 3);
+        Assert.Equal(["old", "new", "answer"], timed.State.Cards.Select(static card => card.Title));
+        Assert.Equal(timed.ComputeStateHash(), raised.ComputeStateHash());
+        Assert.Equal((0, 0), (timed.Statistics.FramesRefused, raised.Statistics.FramesRefused));
     }
 
     private static long CountOf(StoreKeeper keeper) => keeper.Statistics is var held ? held.Updates + held.UpdatesCut : 0;

@@ -2,21 +2,30 @@ using System.Security.Cryptography;
 
 namespace Scuttlegen.Releases.Tests;
 
-/// <summary>Nobody edits what was released: neither the files nor the sources that wrote them.</summary>
+/// <summary>Nobody edits the files that a release has written.</summary>
 public sealed class FrozenTests
 {
     public static TheoryData<string> Versions => [.. Release.Versions];
 
     [Theory]
     [MemberData(nameof(Versions))]
-    public void Files_and_sources_of_a_release_are_as_they_were(string version) =>
+    public void The_files_of_a_release_are_as_they_were(string version) =>
         Assert.All(new Release(version).Read("frozen.sha256"), static line =>
         {
             var (hash, path) = (line[..64], line[66..]);
             Assert.True(
                 Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(Path.Combine(AppContext.BaseDirectory, path)))) == hash,
-                $"{path} was released and has been edited since. Restore it, and put new code into new files (docs/compatibility.md).");
+                $"{path} was released and has been edited since. Restore it (docs/compatibility.md).");
         });
+
+    [Theory]
+    [MemberData(nameof(Versions))]
+    public void Each_file_of_a_release_has_a_checksum(string version)
+    {
+        var release = new Release(version);
+        var listed = release.Read("frozen.sha256").Select(static line => Path.GetFileName(line[66..])).Append("frozen.sha256");
+        Assert.Empty(Directory.GetFiles(release.PathOf("")).Select(Path.GetFileName).Except(listed));
+    }
 
     /// <summary>
     /// The build holds the program's actions to this contract, so its lines must stay. Only names of draws may go: 0.2.0 also listed

@@ -1,19 +1,13 @@
-using System.Collections.Concurrent;
-
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>What one release left. Its folder holds only the files that were new; it shares the others with earlier releases.</summary>
 internal sealed class Release(string version)
 {
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "Released");
-    private static readonly ConcurrentDictionary<string, ReleasedAssemblies> Loaded = [];
 
     /// <summary>All releases, by their versions.</summary>
     public static IEnumerable<string> Versions { get; } =
         [.. new DirectoryInfo(Folder).EnumerateDirectories().Select(static folder => folder.Name).OrderBy(Version.Parse)];
-
-    /// <summary>The release's own code. All tests share it, so it is compiled once.</summary>
-    public ReleasedAssemblies Assemblies => Loaded.GetOrAdd(version, _ => new ReleasedAssemblies(this));
 
     /// <summary>The releases before one.</summary>
     public static IEnumerable<string> Before(string later) => Versions.Where(version => Version.Parse(version) < Version.Parse(later));

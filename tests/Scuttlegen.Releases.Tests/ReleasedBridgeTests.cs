@@ -5,7 +5,7 @@ using Scuttlegen.Tests.Shared;
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>A client repeats a command after the bridge was upgraded.</summary>
-/// <remarks>It runs alone, because tests that load whole releases would starve the client's handshake.</remarks>
+/// <remarks>It runs alone, because tests that run hosts would starve the client's handshake.</remarks>
 [CollectionDefinition(nameof(ReleasedBridgeTests), DisableParallelization = true)]
 [Collection(nameof(ReleasedBridgeTests))]
 public sealed class ReleasedBridgeTests : IDisposable

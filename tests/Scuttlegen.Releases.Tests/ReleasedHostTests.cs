@@ -12,8 +12,6 @@ public abstract class ReleasedHostTests(string backup)
 {
     private const string Room = Site.PlainRoom;
 
-    public static TheoryData<string> Versions => [.. SitePeers.Versions];
-
     public static TheoryData<string> Backups => [.. Release.Owning(SiteBackup.OfFolder + ".zip")];
 
     [Theory]
@@ -26,18 +24,18 @@ public abstract class ReleasedHostTests(string backup)
     public async Task A_removed_device_and_an_erased_file_stay_refused(string version)
     {
         await using var peers = await RestoreAsync(new Release(version).PathOf(backup));
-        SiteHost host = await peers.StartHostAsync(null);
+        var host = await peers.StartHostAsync();
         await host.ResumeAsync();
 
         // Ben has never entered this room, so only the host's tables know of the removal. His new device lacks a fresh sign-in.
         Assert.Empty(await host.DevicesOfAsync("ben"));
         foreach (var number in new[] { SiteBackup.LostDevice, 9 })
         {
-            SiteDevice refused = peers.OpenDevice(null, "ben", number);
+            var refused = peers.OpenDevice("ben", number);
             await Assert.ThrowsAsync<UnauthorizedAccessException>(() => refused.SyncAsync(Site.EncryptedRoom));
         }
 
-        SiteDevice device = peers.OpenDevice(null, "cleo", 4);
+        var device = peers.OpenDevice("cleo", 4);
         await device.UploadAsync(Room, "Another file");
         var refusal = await Assert.ThrowsAsync<AttachmentUnavailableException>(() => device.UploadAsync(Room, SiteBackup.ErasedContent));
         Assert.Equal(AttachmentUnavailableReason.Deleted, refusal.Reason);
@@ -48,7 +46,7 @@ public abstract class ReleasedHostTests(string backup)
     public async Task An_absent_user_is_checked_with_the_stored_claims(string version)
     {
         await using var peers = await RestoreAsync(new Release(version).PathOf(backup));
-        SiteHost host = await peers.StartHostAsync(null);
+        var host = await peers.StartHostAsync();
         var names = new ConcurrentQueue<string?>();
         host.MayEnter = user =>
         {
@@ -61,15 +59,6 @@ public abstract class ReleasedHostTests(string backup)
         Assert.Contains("ANN", names);
     }
 
-    /// <summary>Each host leaves a failed call and an untried one to the next. Nobody resumes the rooms, so none may pause.</summary>
-    [Theory]
-    [MemberData(nameof(Versions))]
-    public Task Effects_keep_their_keys_through_a_rollback_and_a_second_upgrade(string version) => TakeTurnsAsync(null, version);
-
-    [Theory]
-    [MemberData(nameof(Versions))]
-    public Task Effects_keep_their_keys_through_an_upgrade_and_a_rollback(string version) => TakeTurnsAsync(version, null);
-
     /// <summary>Returns the connection string of a new database; <see langword="null"/> for a folder.</summary>
     /// <param name="dump">The SQL that fills it, if any.</param>
     protected abstract Task<string?> CreateDatabaseAsync(string? dump);
@@ -81,7 +70,7 @@ public abstract class ReleasedHostTests(string backup)
             .Select(static line => line.Split(": ", 2))
             .ToLookup(static line => line[0], static line => line[1]);
         await using var peers = await RestoreAsync(path);
-        SiteHost host = await peers.StartHostAsync(null);
+        var host = await peers.StartHostAsync();
         host.IsReachable = false;
         Assert.Equal(expected["host"], await host.DescribeAsync());
         Assert.Equal(expected["devices of ann"], await host.DevicesOfAsync("ann"));
@@ -91,7 +80,7 @@ public abstract class ReleasedHostTests(string backup)
         // The rooms are copies, so they have paused. The device sends the work of its closed rooms by itself.
         await host.ResumeAsync();
         host.IsReachable = true;
-        SiteDevice device = peers.OpenDevice(null);
+        var device = peers.OpenDevice();
         await device.ListAsync();
         await peers.UntilCalledAsync([.. expected["effect"].Select(static line => line[..line.LastIndexOf(' ')])]);
         await device.RunAsync("sync");
@@ -100,43 +89,7 @@ public abstract class ReleasedHostTests(string backup)
         await Waiting.UntilAsync(() => host.ReadRows(Room) is [.., "Crack", "Pending"], () => string.Join(", ", host.ReadRows(Room)));
     }
 
-    private static string Mail(string finding) => $"{SiteHost.Mail} {Room} {finding}";
-
-    private static string Audit(string finding) => $"{SiteHost.Audit} {Room} {finding}";
-
-    private async Task TakeTurnsAsync(string? outer, string? inner)
-    {
-        await using var peers = new SitePeers(await CreateDatabaseAsync(dump: null));
-        var host = await peers.StartHostAsync(outer, failing: Mail("c"));
-        await host.AddAsync(Room, "a");
-        await peers.OpenDevice(null).AddAsync(Room, "b", "c", "d");
-        await peers.UntilCalledAsync(Mail("c"), Audit("d"));
-        await host.CutAsync(Room, false);
-
-        // No call opens the room: the host must know that it has unfinished work.
-        host = await peers.StartHostAsync(inner, failing: Mail("e"));
-        await peers.UntilCalledAsync(Mail("d"));
-        await host.AddAsync(Room, "e");
-        await host.AddAsync(Room, "f");
-        await peers.UntilCalledAsync(Mail("e"), Audit("f"));
-        await host.CutAsync(Room, false);
-
-        host = await peers.StartHostAsync(outer);
-        await peers.UntilCalledAsync(Mail("f"));
-        await host.AddAsync(Room, "g");
-        await peers.UntilCalledAsync(Mail("g"), Audit("g"));
-
-        string[] findings = ["a", "b", "c", "d", "e", "f", "g"];
-        var handled = peers.Calls.Where(static call => !call.HasFailed).Select(static call => call.Call).ToList();
-        Assert.Equal(findings.Select(Mail), handled.Intersect(findings.Select(Mail)));
-        Assert.Equal(findings.Select(Audit), handled.Intersect(findings.Select(Audit)));
-        Assert.All(peers.Calls.GroupBy(static call => call.Call, static call => call.Key), static keys => Assert.Single(keys.Distinct()));
-        Assert.Equal(2 * findings.Length, peers.Calls.DistinctBy(static call => call.Key).Count());
-        Assert.Single(handled, Mail("a"));
-        await Waiting.UntilAsync(() => findings.SequenceEqual((string[])host.ReadRows(Room)), () => "The table has all findings.");
-    }
-
-    private async Task<SitePeers> RestoreAsync(string path)
+    private protected async Task<SitePeers> RestoreAsync(string path)
     {
         using var zip = ZipFile.OpenRead(path + ".zip");
         using var dump = zip.GetEntry(SiteBackup.DumpFile) is { } entry ? new StreamReader(entry.Open()) : null;

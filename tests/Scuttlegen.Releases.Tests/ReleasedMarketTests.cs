@@ -1,5 +1,4 @@
 using System.IO.Compression;
-using System.Reflection;
 using ReleaseProgram;
 using Scuttlegen.Sqlite;
 using Scuttlegen.Sync;
@@ -21,15 +20,12 @@ public sealed class ReleasedMarketTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Logs))]
-    public async Task A_log_opens_as_it_was_and_then_again_in_its_release(string version, string name)
+    public async Task A_log_opens_as_it_was(string version, string name)
     {
         var (release, path) = (new Release(version), Extract(version, name));
         var expected = release.Read(MarketLogs.TextName).Single(line => line.StartsWith(name, StringComparison.Ordinal));
         Assert.Equal(expected, await MarketLogs.DescribeAsync(path));
         Assert.Equal(expected, await MarketLogs.DescribeAsync(path));
-
-        var describe = release.Assemblies.TypeOf(typeof(MarketLogs)).GetMethod(nameof(MarketLogs.DescribeAsync))!;
-        Assert.Equal(expected, await (Task<string>)describe.Invoke(null, [path])!);
     }
 
     [Theory]
@@ -76,19 +72,6 @@ public sealed class ReleasedMarketTests : IDisposable
         var path = Extract(version, MarketLogs.Retired);
         Assert.Contains("\"unknownKinds\"", File.ReadAllText(path + ".replay.json"), StringComparison.Ordinal);
         MarketLogs.Replay(path);
-    }
-
-    /// <summary>The generator reads these attributes from libraries that any release has built.</summary>
-    [Theory]
-    [MemberData(nameof(Versions))]
-    public void An_assembly_names_its_retired_kinds_as_in_the_release(string version)
-    {
-        (string, string?) retired = ("Scuttlegen.RetiredKind", "market.doubled");
-        Assert.Contains(retired, MetadataOf(new Release(version).Assemblies.TypeOf(typeof(MarketStore))));
-        Assert.Contains(retired, MetadataOf(typeof(MarketStore)));
-
-        static IEnumerable<(string, string?)> MetadataOf(Type type) =>
-            type.Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Select(static metadata => (metadata.Key, metadata.Value));
     }
 
     private static async Task<SqliteFeedStorage> OpenStorageAsync(string path)

@@ -5,7 +5,7 @@ using Scuttlegen.Crdt;
 namespace Scuttlegen.Releases.Tests;
 
 /// <summary>
-/// Up to 0.3.0, <c>PrepareReplace</c> put the new text before the old, as <c>Replace</c> still does. The frozen program calls the former,
+/// Up to 0.3.0, <c>PrepareReplace</c> put the new text before the old, as <c>Replace</c> still does. The program calls the former,
 /// so this class builds its samples again with the latter.
 /// </summary>
 internal static class ReleasedReplacements

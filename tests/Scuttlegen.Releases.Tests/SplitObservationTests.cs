@@ -5,7 +5,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Releases.Tests;
 
-/// <summary>The parts of an observation fit into actions, and have the effect of the whole, also with the code of a release.</summary>
+/// <summary>The parts of an observation fit into actions, and have the effect of the whole.</summary>
 public sealed class SplitObservationTests
 {
     private const int Sources = 10_000;
@@ -67,13 +67,7 @@ public sealed class SplitObservationTests
         Assert.All(parts, static part => Assert.InRange(CrdtBytes.Write(part, isCompact: false).Length, 1, 16 * 1024));
         var result = Call(value, whole);
         Assert.Equal(ToJson(result), ToJson(parts.Reverse().Cast<object>().Aggregate((object)value, Call)));
-
-        // The JSON of a CRDT holds its bytes.
-        var release = new Release("0.5.0").Assemblies;
-        Assert.Equal(ToJson(result), ToJson(parts.Select(part => InRelease(part)).Aggregate(InRelease(value), Call)));
         return (T)result;
-
-        object InRelease(object ours) => JsonSerializer.Deserialize(ToJson(ours), release.TypeOf(ours.GetType()))!;
 
         object Call(object target, object part) =>
             ((dynamic)target.GetType().GetMethod(method, [part.GetType()])!.Invoke(target, [part])!).Value;

@@ -58,7 +58,6 @@ internal sealed class Faults(World world, FaultyNetwork network, IReadOnlyList<S
     {
         peer.Crash();
         peer.Table = newVersion;
-        peer.IsReleased = false;
         world.Schedule(world.Between(1, 1000), peer.Start);
     }
 

@@ -162,32 +162,6 @@ public class RoomTests(ITestOutputHelper output)
         }
     }
 
-    /// <summary>Released peers expect a heartbeat of everybody every few seconds.</summary>
-    [Fact]
-    public void Released_peers_and_new_ones_agree_in_one_room()
-    {
-        var world = new World(1);
-        var network = new FaultyNetwork(world) { Loss = 0.02, MaxDelayMilliseconds = 100 };
-        var (dispatches, table) = (new Dispatches(), new BoardTable());
-        var peers = Enumerable.Range(0, 40).Select(i =>
-        {
-            var identity = new byte[PeerId.Size];
-            world.Random.NextBytes(identity);
-            var disk = new SimulatedDisk(new Source(new PeerId(identity), 0));
-            return new SimulatedPeer(world, network, disk, new StoreOptions(), table, dispatches, $"P{i}") { IsReleased = i % 4 == 0 };
-        }).ToList();
-        foreach (var peer in peers) peer.Start();
-        for (var i = 0; i < 200; i++)
-        {
-            var (peer, action) = (peers[i % peers.Count], new BoardAction(BoardKind.Added, i + 1, 1, ""));
-            world.Schedule(world.Between(0, 15_000), () => peer.Dispatch(action));
-        }
-
-        world.RunUntil(TimeSpan.FromSeconds(25));
-        Assert.All(peers, peer => Assert.Equal(200, peer.Disk.Batches.SelectMany(SimulatedDisk.NumbersIn).Distinct().Count()));
-        Assert.All(peers, static peer => Assert.DoesNotContain(peer.Events, static happened => happened is PeerLeft));
-    }
-
     /// <summary>Prints the table in docs/reference/benchmarks.md.</summary>
     [Theory]
     [Trait("Run", "ByHand")]

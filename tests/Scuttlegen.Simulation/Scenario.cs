@@ -88,9 +88,7 @@ internal sealed class Scenario : IScenario
         {
             var identity = new byte[PeerId.Size];
             _world.Random.NextBytes(identity);
-            var peer = AddPeer(
-                new SimulatedDisk(new Source(new PeerId(identity), (ulong)i)), _world.Chance(0.5) ? oldVersion : _newVersion);
-            peer.IsReleased = !_withCopies && _keys is null && _world.Chance(0.15);
+            AddPeer(new SimulatedDisk(new Source(new PeerId(identity), (ulong)i)), _world.Chance(0.5) ? oldVersion : _newVersion);
         }
 
         _world.See($"the topology {_network.Topology}");
@@ -309,10 +307,6 @@ internal sealed class Scenario : IScenario
             peer.Replays = 0;
             if (peer.Pause > TimeSpan.FromMilliseconds(50)) peer.Pause = TimeSpan.FromMilliseconds(50);
             peer.Plug();
-
-            // After a cut, only the upgrade gives such a peer what the others write.
-            if (peer.IsReleased) peer.Crash();
-            peer.IsReleased = false;
             peer.Start();
         }
 

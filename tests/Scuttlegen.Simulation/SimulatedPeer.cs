@@ -22,9 +22,6 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     private Replica<Board>? _replica;
     private TurnSequence<Board>? _turns;
     private CutChain? _lastMade;
-
-    // Runs in place of the replica while the peer has the released version.
-    private ReleasedPeer? _released;
     private Inbox _inbox;
 
     // Grows when the process stops. Events that were scheduled before a stop check it, and then do nothing.
@@ -86,9 +83,6 @@ internal sealed partial class SimulatedPeer : INetworkPeer
 
     /// <summary>The version of the application. A change takes effect at the next start.</summary>
     public BoardTable Table { get; set; }
-
-    /// <summary>Whether it runs the released version of the runtime. A change takes effect at the next start.</summary>
-    public bool IsReleased { get; set; }
 
     /// <summary>The largest frame that its link carries, in bytes.</summary>
     public int MaxFrameBytes { get; init; } = 1024 * 1024;
@@ -156,19 +150,11 @@ internal sealed partial class SimulatedPeer : INetworkPeer
 
     private long WallClock => Epoch + (long)(_world.Now + _wallClockLead).TotalMilliseconds;
 
-    /// <summary>Dispatches actions as one update. The released version knows only single actions, so it dispatches the first one.</summary>
+    /// <summary>Dispatches actions as one update.</summary>
     /// <returns>The dispatch; <see langword="null"/> if the peer is down.</returns>
     public Dispatched? Dispatch(params IReadOnlyList<BoardAction> actions)
     {
         var wallClock = WallClock;
-        if (_released is not null)
-        {
-            var written = _released.Dispatch(actions[0], wallClock);
-            var single = new Dispatched(this, 0, [actions[0]], written, Math.Max(0, wallClock), Version: 1) { IsAcknowledged = true };
-            _dispatches.Add(single);
-            return single;
-        }
-
         if (_replica is null) return null;
         actions = [.. actions.Select(action => Table.IndexOf(action.Kind) < 0 ? action with { Kind = BoardKind.Stocked } : action)];
         var group = new ActionGroup(
@@ -193,7 +179,6 @@ internal sealed partial class SimulatedPeer : INetworkPeer
 
     public void Receive(byte[] frame)
     {
-        if (_isPlugged) _released?.Receive(frame);
         if (_replica is null || !_isPlugged) return;
         if (!_inbox.TryAdd(frame))
         {
@@ -209,8 +194,6 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     /// </summary>
     public void Crash()
     {
-        _released?.Stop();
-        _released = null;
         if (_replica is null) return;
         if (_isStoring)
         {
@@ -229,19 +212,8 @@ internal sealed partial class SimulatedPeer : INetworkPeer
 
     public void Start()
     {
-        if (_replica is not null || _released is not null) return;
+        if (_replica is not null) return;
         if (_world.IsTraced) _world.Trace($"{this} starts with {Disk.Batches.Count} batches on disk");
-        if (IsReleased)
-        {
-            _world.See("a peer of the released version");
-            _released = new ReleasedPeer(_world, this, () => Now, (to, frame) =>
-            {
-                if (_isPlugged) _network.Send(this, to, frame);
-            });
-            if (_isPlugged) _released.Connected();
-            return;
-        }
-
         _replica = Load(new Random(_world.Random.Next()), () => (ulong)_world.Random.NextInt64());
         _turns = new TurnSequence<Board>(_replica, this, () => Now);
         var restored = Disk.IsKnownCopy ? "its disk is a copy" : null;
@@ -319,7 +291,6 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         if (_world.IsTraced) _world.Trace($"{this} is unplugged");
         _isPlugged = false;
         _inbox.ConnectionChanged(new TransportDisconnected("It is unplugged."));
-        _released?.Disconnected();
         WakeForInput();
     }
 
@@ -329,7 +300,6 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         if (_world.IsTraced) _world.Trace($"{this} is plugged in");
         _isPlugged = true;
         _inbox.ConnectionChanged(new TransportConnected());
-        _released?.Connected();
         WakeForInput();
     }
 

@@ -100,7 +100,6 @@ public class SimulationTests
             "a cut made",
             "a cut made by an old version",
             "a cut refused",
-            "a peer of the released version",
             "a snapshot fetched",
             "a snapshot with members that an old version does not know",
         ];
@@ -125,7 +124,6 @@ public class SimulationTests
             "a key rotated",
             "a key that comes late",
             "a lost frame",
-            "a peer of the released version",
             "a plug pulled",
             "a reducer that throws",
             "a relay that is given a key",

@@ -137,12 +137,13 @@ internal sealed class AuthorityScenario : IScenario
         }
     }
 
-    /// <summary>Adds the only peer that connects the others. The released version knows neither cuts nor room keys.</summary>
+    /// <summary>Adds the only peer that connects the others.</summary>
     private void AddRelay()
     {
-        var isReleased = !_withCuts && _keys is null && !_allowed.Copies && _world.Chance(0.7);
-        AddPeer(NewDisk(DrawPeer()), isReleased ? _newest : new DeskKeeperTable()).IsReleased = isReleased;
-        if (!isReleased) _world.See("a keeper as the only relay");
+        // The seeds that once failed need this draw to tell the same stories.
+        if (!_withCuts && _keys is null && !_allowed.Copies) _ = _world.Chance(0.7);
+        AddPeer(NewDisk(DrawPeer()), new DeskKeeperTable());
+        _world.See("a keeper as the only relay");
     }
 
     private SimulatedPeer AddPeer(SimulatedDisk disk, BoardTable table)
@@ -255,9 +256,9 @@ internal sealed class AuthorityScenario : IScenario
 
     private void Upgrade(SimulatedPeer peer)
     {
-        if (peer.Table.IsKeeper || (peer.Table == _newest && !peer.IsReleased)) return;
+        if (peer.Table.IsKeeper || peer.Table == _newest) return;
         Restart(peer, within: 300);
-        (peer.Table, peer.IsReleased) = (_newest, false);
+        peer.Table = _newest;
         peer.Options = peer.Options with { IsAuthority = _servers.Contains(peer) };
         if (_servers.Contains(peer)) _world.See("an authority upgraded");
     }

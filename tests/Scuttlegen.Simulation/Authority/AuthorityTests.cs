@@ -69,7 +69,6 @@ public class AuthorityTests
             "a letter beside a rejected one",
             "a local action",
             "a log that is switched on",
-            "a peer of the released version",
             "a restored backup",
             "a rival chain",
             "a round that runs as a job",

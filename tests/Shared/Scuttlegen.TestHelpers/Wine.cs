@@ -6,7 +6,6 @@ namespace Scuttlegen.Tests;
 internal static class Wine
 {
     public const string NoEllipticKeys = "its ncrypt.dll creates no keys on elliptic curves";
-    public const string NoCreationTimes = "its creation times change with each write, so releases before 0.6.0 take their logs for copies";
 
     public static bool IsRunning { get; } =
         OperatingSystem.IsWindows() && NativeLibrary.TryGetExport(NativeLibrary.Load("ntdll.dll"), "wine_get_version", out _);
