@@ -8,7 +8,7 @@ namespace Scuttlegen.Nats;
 /// <summary>The requests that carry a whole message of an archive, over one connection. Their time limit allows for slow links.</summary>
 internal sealed class ArchiveRequests(NatsJSContext jetStream)
 {
-    /// <summary>Releases up to 0.8.0 write messages of up to this size.</summary>
+    /// <summary>Archives that releases up to 0.8.0 have written hold messages of up to this size.</summary>
     public const int LargestMessage = 256 * 1024;
 
     // The status of a direct get that finds no message.

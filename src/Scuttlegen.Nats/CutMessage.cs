@@ -17,7 +17,7 @@ internal sealed record CutMessage(ulong Position, Guid Upload, int RecordParts, 
     /// <summary>This header says that all entries which the cut covers are deleted, and all former snapshots.</summary>
     private const string RemovedHeader = "Scuttlegen-Removed";
 
-    /// <summary>The header with <see cref="Deletions"/>. Peers of 0.2.0 do not write it.</summary>
+    /// <summary>The header with <see cref="Deletions"/>. Archives of 0.2.0 lack it.</summary>
     private const string DeletionsHeader = "Scuttlegen-Deletions";
 
     /// <summary>Stands for the message in a stream that has none. It names no upload.</summary>

@@ -47,14 +47,13 @@ internal sealed class CutUpload
 
     /// <summary>Whether an id is that of an upload which is to replace the cut message at a position.</summary>
     public static bool Replaces(Guid id, ReadOnlySpan<byte> record, int partBytes, ulong position) =>
-        id == IdOf(record, partBytes, position, reserves: true) || id == IdOf(record, partBytes, position, reserves: false);
+        id == IdOf(record, partBytes, position, reserves: true);
 
     /// <summary>The parts whose subjects are empty, or only reserved.</summary>
     /// <param name="ends">The last message of each subject.</param>
     public List<(string Subject, ReadOnlyMemory<byte> Data)> FindMissing(Dictionary<string, ArchivedMessage> ends) =>
         Parts.FindAll(part => ends.GetValueOrDefault(part.Subject).Size == 0);
 
-    // Peers of 0.2.0 would take a reservation for a part. So they must not share an upload with peers that reserve subjects.
     private static Guid IdOf(ReadOnlySpan<byte> record, int partBytes, ulong replaced, bool reserves)
     {
         var prefix = string.Create(CultureInfo.InvariantCulture, $"{(reserves ? "reserved-" : "")}{replaced}-{partBytes}-");

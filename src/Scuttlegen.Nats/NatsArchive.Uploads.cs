@@ -21,10 +21,7 @@ internal sealed partial class NatsArchive
         {
             // If the stream keeps its history, no peer deletes an upload. So a later try can always continue it.
             var replaced = _cut.Position;
-
-            // Earlier releases delete an upload unless its id names their size of a part, or the size of its largest part.
-            var partBytes = Math.Max(cut.Length, snapshot.Length) < _maxFrameBytes ? _formerFrameBytes : _maxFrameBytes;
-            var upload = new CutUpload(_subjects, cut, snapshot, partBytes, _keepsHistory ? null : replaced);
+            var upload = new CutUpload(_subjects, cut, snapshot, _maxFrameBytes, _keepsHistory ? null : replaced);
             try
             {
                 if (await UploadAsync(jetStream, upload, covered, cancel).ConfigureAwait(false)) return true;
@@ -116,7 +113,7 @@ internal sealed partial class NatsArchive
         ends = EndsOf(messages);
         if (upload.FindMissing(ends).Count > 0) return false;
 
-        // Peers of 0.2.0 read the first message of each subject.
+        // Leave one message on each subject.
         var reservations = messages.Where(message => message.Position < ends[message.Subject].Position);
         var overwrites = !_options.FastCompaction || reservations.Any(static message => message.Size > 0);
         await DeleteAsync(jetStream, reservations.Select(static message => message.Position), overwrites, cancel).ConfigureAwait(false);

@@ -29,6 +29,7 @@ internal interface IInstance : IGrainService
     [Alias("Read")]
     Task<byte[]> ReadAsync(string room, CancellationToken cancellationToken);
 
+    /// <summary>Only instances of 0.9.0 call this, during a rolling upgrade.</summary>
     [Alias("Dispatch")]
     [ResponseTimeout(Patient)]
     Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchAsync(

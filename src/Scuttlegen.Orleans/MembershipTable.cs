@@ -9,12 +9,12 @@ namespace Scuttlegen.Rooms;
 /// Keeps the membership of Orleans in the host's schema. Orleans' own provider for PostgreSQL needs scripts that its package does not hold.
 /// Each change raises the version of the table, so that version also serves as the tag of each row.
 /// </summary>
-/// <remarks>The column <c>host_name</c> ends with a space and the cluster's id. A row of 0.3.0 has none, and counts for each.</remarks>
+/// <remarks>The column <c>host_name</c> ends with a space and the cluster's id. A row without one is of another cluster.</remarks>
 internal sealed class MembershipTable(Database database, string cluster) : IMembershipTable
 {
     private const string Raise = "UPDATE membership SET version = @0 WHERE version = @1";
     private const string Exists = "EXISTS (SELECT FROM silo WHERE address = @2)";
-    private const string ClusterOfRow = "coalesce(substring(host_name FROM ' (.*)'), @0)";
+    private const string ClusterOfRow = "coalesce(substring(host_name FROM ' (.*)'), '')";
 
     /// <summary>The host has created the tables. Two clusters would take rooms from each other, and miss each other's removals.</summary>
     public async Task InitializeMembershipTable(bool tryInitTableVersion)

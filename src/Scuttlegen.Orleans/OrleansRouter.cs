@@ -52,11 +52,8 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         () => _local.DispatchAsync(room, actions, alias, cancellationToken),
         async holder =>
         {
-            // An instance of 0.3.0 knows only the first call.
             var group = Array.ConvertAll(actions, action => _codec.WriteAction(action, _cluster.Logger));
-            var cause = group is [var (name, bytes)] && alias is null
-                ? await _cluster[holder].DispatchAsync(room, name, bytes, cancellationToken).ConfigureAwait(false)
-                : await _cluster[holder].DispatchGroupAsync(room, group, alias, cancellationToken).ConfigureAwait(false);
+            var cause = await _cluster[holder].DispatchGroupAsync(room, group, alias, cancellationToken).ConfigureAwait(false);
             return cause is var (reason, kind, decidedBy, detail) ? Hosting.PackedCause.Unpack(reason, kind, decidedBy, detail) : null;
         },
         cancellationToken);

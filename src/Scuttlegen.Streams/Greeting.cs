@@ -10,7 +10,7 @@ namespace Scuttlegen.Streams;
 /// </summary>
 internal sealed record Greeting(bool Gives, bool Takes, bool Tails, Guid Transport, int MaxFrameBytes)
 {
-    /// <summary>Whether the sender knows referrals (<see cref="Packet.Full"/>). Transports of 0.1.0 do not.</summary>
+    /// <summary>Whether the sender takes part in referrals (<see cref="Packet.Full"/>).</summary>
     public bool Refers { get; init; }
 
     public const int Size = 8 + 1 + 1 + 16 + 4;

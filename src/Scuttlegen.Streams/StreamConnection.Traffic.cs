@@ -85,7 +85,7 @@ public sealed partial class StreamConnection
         _greeting = greeting;
         if (IsRefused)
         {
-            // A newcomer that knows referrals says which stores it seeks. Older transports would report a referral as an error.
+            // A newcomer that takes part in referrals says which stores it seeks. The others are refused at once.
             if (!greeting.Refers) Refuse();
             return;
         }

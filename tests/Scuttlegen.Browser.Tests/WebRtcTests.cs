@@ -49,22 +49,18 @@ public sealed class WebRtcTests(Chromium chromium) : IDisposable
 
     public void Dispose() => _silent.Dispose();
 
-    /// <summary>Opens a page without .NET. It imports a script as <c>rtc</c>, and keeps the result of joining as <c>room</c>.</summary>
-    private static async Task<IPage> JoinAsync(IBrowserContext user, PageServer server, string script, string join)
+    /// <summary>Opens a page without .NET. It imports the script as <c>rtc</c>, and keeps the result of joining as <c>room</c>.</summary>
+    private static async Task<IPage> JoinAsync(IBrowserContext user, PageServer server)
     {
+        const string Script = "src/Scuttlegen.Browser/wwwroot/webRtc.js";
+        const string Join = "rtc.join(url, 30000, () => rtc.giveIceServers(room, []), () => {})";
         var page = await user.NewPageAsync();
-        await page.RouteAsync("**/script.js", route => route.FulfillAsync(new() { Path = Chromium.InRepository(script) }));
+        await page.RouteAsync("**/script.js", route => route.FulfillAsync(new() { Path = Chromium.InRepository(Script) }));
         await page.GotoAsync(server.PlainFile.ToString());
         await page.EvaluateAsync(
-            $"async url => {{ window.rtc = await import('/script.js'); window.room = await {join}; }}", $"{server.Signalling}");
+            $"async url => {{ window.rtc = await import('/script.js'); window.room = await {Join}; }}", $"{server.Signalling}");
         return page;
     }
-
-    private static Task<IPage> JoinAsReleasedAsync(IBrowserContext user, PageServer server) =>
-        JoinAsync(user, server, "tests/Scuttlegen.Browser.Tests/Scripts/webRtc-0.2.0.js", "rtc.join(url, [], 30000)");
-
-    private static Task<IPage> JoinAsCurrentAsync(IBrowserContext user, PageServer server) => JoinAsync(
-        user, server, "src/Scuttlegen.Browser/wwwroot/webRtc.js", "rtc.join(url, 30000, () => rtc.giveIceServers(room, []), () => {})");
 
     private static Task<T> EvaluateAsync<T>(IPage page, string function) =>
         page.EvaluateAsync<T>(function).WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken);
@@ -109,27 +105,12 @@ public sealed class WebRtcTests(Chromium chromium) : IDisposable
     }
 
     [Fact]
-    public async Task Pages_of_version_0_2_call_and_are_called()
-    {
-        const string Greeting = "async () => new TextDecoder().decode((await rtc.receive(await rtc.next(room))).data.slice(0, 8))";
-        await using var server = await PageServer.StartAsync(chromium.Page);
-        await using var user = await NewUserAsync();
-        var called = await JoinAsReleasedAsync(user, server);
-        await BoardTab.OpenAsync(user, server, $"?web-rtc={server.Signalling}&stun=stun:{Silent}");
-        Assert.Equal("scuttgen", await EvaluateAsync<string>(called, Greeting));
-        await called.EvaluateAsync("() => rtc.leave(room)");
-
-        var calling = await JoinAsReleasedAsync(user, server);
-        Assert.Equal("scuttgen", await EvaluateAsync<string>(calling, Greeting));
-    }
-
-    [Fact]
     public async Task Late_candidates_follow_the_description()
     {
         await using var server = await PageServer.StartAsync(chromium.Page);
         await using var user = await chromium.NewUserAsync();
         await user.AddInitScriptAsync(LoopbackOnly + LateCandidates);
-        var (ann, bob) = (await JoinAsCurrentAsync(user, server), await JoinAsCurrentAsync(user, server));
+        var (ann, bob) = (await JoinAsync(user, server), await JoinAsync(user, server));
         await EvaluateAsync<object>(ann, "async () => rtc.send(await rtc.next(room), new Uint8Array([7]))");
         Assert.Equal(7, await EvaluateAsync<int>(bob, "async () => (await rtc.receive(await rtc.next(room))).data[0]"));
     }

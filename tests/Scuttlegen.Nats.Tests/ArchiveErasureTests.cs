@@ -78,7 +78,7 @@ public sealed class ArchiveErasureTests
         await Eventually.Holds(() => reader.State.Notes.Count == 1);
     }
 
-    /// <summary>A peer of 0.2.0 reserves no subjects. It may write after the cut, and never come back.</summary>
+    /// <summary>A stored archive may hold such parts, because peers of 0.2.0 reserved no subjects.</summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

@@ -41,17 +41,15 @@ public sealed class UnavailableRoomTests
     [InlineData("Voll.", 1, true)]
     [InlineData("It has too many rooms in use.", 0, false)]
     [InlineData("It has too many rooms in use.", 7, false)]
-    [InlineData("It has too many rooms in use.", null, true)]
-    [InlineData("It has failed.", null, false)]
-    public void The_code_says_whether_a_host_is_full_and_without_one_the_sentence_does(string sentence, int? code, bool isFull)
+    public void The_code_says_whether_a_host_is_full(string sentence, int code, bool isFull)
     {
         var writer = new Wire.CborWriter(new byte[100]);
         writer.WriteArrayHeader(3);
         writer.WriteUInt32((uint)RoomMessageType.Unavailable);
         writer.WriteString("mill");
         writer.WriteBytes(System.Text.Encoding.UTF8.GetBytes(sentence));
-        if (code is { } number) writer.WriteInt32(number);
-        Assert.Equal(isFull, RoomMessage.TryRead(writer.Written)?.SaysHostIsFull);
+        writer.WriteInt32(code);
+        Assert.Equal(isFull, RoomMessage.TryRead(writer.Written)!.Value.Code == UnavailableCode.HostIsFull);
     }
 
     [Fact]

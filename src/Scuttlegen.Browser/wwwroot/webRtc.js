@@ -1,14 +1,13 @@
 // Connects this page with the other pages of a room over WebRTC data channels. A server passes on offers and answers (MapSignalling).
 // Who comes later calls those who are there, so no two pages call each other.
 //
-// An offer or answer holds the ICE candidates that were found in a short time. Later ones follow one by one (trickle ICE, RFC 8838), but
-// only to a page whose description says 'trickles'. Pages of version 0.2.0 do not: they would take a candidate for a new offer.
+// An offer or answer holds the ICE candidates that were found in a short time. Later ones follow one by one (trickle ICE, RFC 8838).
 
 const maxWaiting = 1024 * 1024;                // bytes that may wait to be sent before the writer has to wait
 const maxUnread = 32 * 1024 * 1024;            // bytes that may have arrived and not been read: beyond that, the channel is closed
 const [minDelay, maxDelay] = [200, 30_000];    // milliseconds before the next attempt to connect with a page
 const maxServerDelay = 5000;                   // milliseconds before the next attempt to reach the server, at most
-const [shortGathering, longGathering] = [1000, 5000]; // milliseconds to wait for candidates; the longer time if none can follow
+const gathering = 1000;                        // milliseconds to wait for candidates before a description is sent
 const minCertificateLife = 24 * 3600_000;      // milliseconds; a browser's certificate expires after 30 days
 
 const later = delay => new Promise(resolve => setTimeout(resolve, delay));
@@ -26,14 +25,10 @@ class Connection {
 
   isOpen = false;
 
-  /**
-   * @param say Sends a message to the other page.
-   * @param trickles Whether the other page takes single candidates; undefined if that is not known yet.
-   */
-  constructor(room, say, trickles) {
+  /** @param say Sends a message to the other page. */
+  constructor(room, say) {
     this.room = room;
     this.say = say;
-    this.trickles = trickles;
     this.closed = new Promise(resolve => this.tellClosed = resolve);
     this.#timer = setTimeout(() => this.#fail(`it took more than ${room.timeout / 1000} s`), room.timeout);
   }
@@ -99,8 +94,7 @@ class Connection {
     this.#trickle();
   }
 
-  #hearDescription({ type, sdp, trickles }) {
-    this.trickles = trickles === true;
+  #hearDescription({ type, sdp }) {
     return this.#hearing = this.peer.setRemoteDescription({ type, sdp });
   }
 
@@ -110,16 +104,19 @@ class Connection {
       this.peer.onicegatheringstatechange = () => this.peer.iceGatheringState === 'complete' && resolve();
     });
     await this.peer.setLocalDescription();
-    const patience = Math.min(this.trickles === false ? longGathering : shortGathering, this.room.timeout / 4);
+    const patience = Math.min(gathering, this.room.timeout / 4);
     await Promise.race([gathered, later(patience), this.closed]);
     if (this.isClosed) return;
     const { type, sdp } = this.peer.localDescription;
+
+    // Pages of 0.9.0 send their late candidates only to a page that says 'trickles'.
     this.say({ type, sdp, trickles: true });
     this.#unsent = [];
   }
 
+  /** The other page can take candidates only after it has sent its own description. */
   #trickle() {
-    if (!this.trickles || this.isClosed) return;
+    if (!this.#hearing || this.isClosed) return;
     for (const candidate of this.#unsent?.splice(0) ?? []) this.say({ type: 'candidate', candidate });
   }
 
@@ -335,9 +332,8 @@ class Room {
   }
 
   #begin(member) {
-    const before = this.#members.get(member);
-    before?.close();
-    const connection = new Connection(this, message => this.#signalling.say(member, message), before?.trickles);
+    this.#members.get(member)?.close();
+    const connection = new Connection(this, message => this.#signalling.say(member, message));
     this.#members.set(member, connection);
     return connection;
   }

@@ -63,7 +63,7 @@ internal readonly struct Generations<TKey>
 
     /// <summary>
     /// Begins the array of a map's entries. Unless the generations are empty, its first item is <c>[current, (key, generation)*]</c>. The
-    /// array then has an odd number of items, which releases before 0.3.0 refuse.
+    /// array then has an odd number of items.
     /// </summary>
     public void WriteEntriesHeader(ref CborWriter writer, int entryCount)
     {

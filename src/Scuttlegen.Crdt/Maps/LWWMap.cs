@@ -155,7 +155,6 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     /// that follows a log compaction (<see cref="ReplayContext.FollowsCut"/>) takes effect, even if it names an erased key. If two replicas
     /// erase concurrently, a key that only one of them has removed may stay in the bytes until the next erasure.
     /// </para>
-    /// <para>Releases before 0.3.0 refuse to read a map in which keys were erased.</para>
     /// </remarks>
     /// <returns>The new value. If keys were erased, the delta is the whole map.</returns>
     public Mutation<LWWMap<TKey, TValue>, LWWMap<TKey, TValue>> EraseHidden()

@@ -19,8 +19,7 @@ public sealed partial class ReplicatedText
     /// </summary>
     /// <remarks>
     /// A typed character takes about 30 bytes instead of 60, if it is typed within text of the same author. Next to text of other authors,
-    /// the edit names their sources in full, at 42 bytes each. Release 0.1.0 cannot read these edits. Keep <see cref="Edit"/> in your
-    /// actions while peers of that release use the store.
+    /// the edit names their sources in full, at 42 bytes each.
     /// </remarks>
     [DebuggerDisplay("\"{Text}\", {DeletedCount} deleted")]
     public sealed partial class ShortEdit : IEquatable<ShortEdit>, ICborCodec<ShortEdit>

@@ -13,7 +13,7 @@ namespace Scuttlegen.Crdt;
 [DebuggerDisplay("{DebuggerDisplay,nq}")]
 public readonly partial record struct SequenceAnchor(Dot? Element) : ICborCodec<SequenceAnchor>
 {
-    /// <summary>Whether <see cref="Element"/> comes before the anchor. Releases 0.1.0 and 0.2.0 refuse to read such an anchor.</summary>
+    /// <summary>Whether <see cref="Element"/> comes before the anchor.</summary>
     public bool SticksToPrevious { get; init; }
 
     private string DebuggerDisplay => Description ?? "end";

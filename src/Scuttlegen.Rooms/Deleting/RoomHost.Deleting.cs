@@ -39,7 +39,7 @@ public sealed partial class RoomHost<TState>
         await Parts.Rooms.NoteErasedAsync(room).ConfigureAwait(false);
         var telling = Router.NoteErasedAsync(room, isDeleted: false);
 
-        // An instance that is away, or of 0.3.0, must not fail the erasure. Connections look again every five minutes.
+        // An instance that is away must not fail the erasure. Connections look again every five minutes.
         await telling.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (telling.Exception is { } failure) Parts.Logger.ErasureNotAnnounced(failure, room);
     }

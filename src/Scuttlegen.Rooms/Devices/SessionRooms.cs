@@ -92,7 +92,7 @@ internal sealed class SessionRooms<TState>(
     /// <summary>Names the kind of a failure. Its own message may hold paths and addresses.</summary>
     /// <returns><see langword="null"/> if the room may only be moving to another instance.</returns>
     private string? Describe(Exception failure) =>
-        FullHost.IsCauseOf(failure) ? RoomMessage.HostIsFull
+        FullHost.IsCauseOf(failure) ? "It has too many rooms in use."
         : router is not LocalRouter<TState> ? null
         : failure is IOException or StoreFaultedException ? "The room's storage is full, fails, or cannot be reached."
         : "The room has failed, and the host's log says why.";

@@ -22,7 +22,7 @@ internal sealed class SessionWatches<TState>(
     private readonly Dictionary<string, Entry> _entries = [];
     private readonly HashSet<string> _changed = [], _urgent = [], _due = [];
     private ITimer? _versionTimer, _listTimer;
-    private bool _hasSaidHello, _wantsDenials, _followsList, _isListDue, _isDisposed;
+    private bool _wantsDenials, _followsList, _isListDue, _isDisposed;
     private int _refusals;
 
     /// <returns>Whether the message needs nothing else.</returns>
@@ -33,7 +33,6 @@ internal sealed class SessionWatches<TState>(
             switch (message)
             {
                 case { Type: RoomMessageType.Hello }:
-                    _hasSaidHello = true;
                     _wantsDenials = message.Content.Span is [1];
                     return false;
                 case { Type: RoomMessageType.Open, Room: not "", Content.Length: Genesis.NonceSize }:
@@ -75,7 +74,7 @@ internal sealed class SessionWatches<TState>(
         Entry? entry;
         lock (_gate)
         {
-            if (!_hasSaidHello || (entry = FindOrAdd(room)) is null) return;
+            if ((entry = FindOrAdd(room)) is null) return;
             if (entry.Held is null) (entry.Held, entry.HasEnded) = (genesis.Nonce.ToArray(), false);
             if (!entry.IsFollowed) return;
         }
@@ -243,7 +242,7 @@ internal sealed class SessionWatches<TState>(
     {
         if (version.SequenceEqual(entry.Version)) return;
         entry.Version = version;
-        if (version.Length > 0 || _hasSaidHello) session.Send(RoomMessageType.Version, room, version);
+        session.Send(RoomMessageType.Version, room, version);
     }
 
     private void SetListed(HashSet<string> listed)

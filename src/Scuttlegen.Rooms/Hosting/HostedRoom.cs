@@ -264,8 +264,8 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         await _host.Rooms.NoteResumedAsync(_listed).ConfigureAwait(false);
     }
 
-    /// <summary>Whether a device may be returning what a backup lacks. One of 0.3.0 does so without being asked.</summary>
-    public bool IsReturning(PeerId key) => _host.Restores.AwaitsDevices || Volatile.Read(ref _returning).Contains(key);
+    /// <summary>Whether a device is returning what a backup lacks.</summary>
+    public bool IsReturning(PeerId key) => Volatile.Read(ref _returning).Contains(key);
 
     /// <summary>Fetches all that a device in the room holds, even a reader. Completes when that is durable.</summary>
     public async Task FetchAllAsync(Source device, CancellationToken cancellationToken)

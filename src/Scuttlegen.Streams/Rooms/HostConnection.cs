@@ -216,7 +216,6 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
                 case RoomMessageType.Hello:
                     _kinds = Encoding.ASCII.GetString(content.Span).Split(' ');
                     _wasAccepted = true;
-                    Watched.NoteHello();
                     break;
                 case RoomMessageType.Version when room.Length > 0:
                     Watched.NoteVersion(room, content.Span);
@@ -378,7 +377,7 @@ internal sealed class HostConnection : ITransportReceiver, IAsyncDisposable
             _unavailableSince ??= _connection._time.GetTimestamp();
             if (!Genesis.IsCompleted && _connection._time.GetElapsedTime(_unavailableSince.Value) > LongestOutage)
                 _genesis.SetException(new TransportUnavailableException(reason));
-            var isFull = message.SaysHostIsFull;
+            var isFull = message.Code == UnavailableCode.HostIsFull;
             _connection.Delayed?.Invoke(_room, isFull ? SyncCause.ServerFull : SyncCause.ServerFailure, reason);
             _refused = (isFull ? ConnectionRefusal.ServerFull : ConnectionRefusal.ServerFailure, reason);
             Receiver?.OnRefused(_refused.Value.Refusal, reason);

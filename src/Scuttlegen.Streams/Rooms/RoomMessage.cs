@@ -120,12 +120,6 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     /// <summary>How many rooms one connection may have open, and how many it may watch.</summary>
     public const int MaxOpen = 64, MaxWatched = 20_000;
 
-    /// <summary>How many rooms a host of 0.3.0 lets a connection watch. Many more requests would end the connection.</summary>
-    public const int MaxWatchedWithoutHello = 1024;
-
-    /// <summary>Ends the sentence of <see cref="UnavailableCode.HostIsFull"/>. Devices before 0.5.0 look for it.</summary>
-    public const string HostIsFull = "It has too many rooms in use.";
-
     public const int ChallengeSize = 32, MaxHandInBytes = 1 << 20;
 
     /// <summary>The size of a dropped room: its nonce, and then how many updates were decided.</summary>
@@ -139,15 +133,11 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
     /// <summary>The store whose frames are these messages.</summary>
     public static StoreId Store { get; } = StoreOf("");
 
-    /// <summary>Follows the array in some messages of the host. Hosts before 0.5.0 send none.</summary>
+    /// <summary>Follows the array in some messages of the host.</summary>
     public ulong? Number { get; init; }
 
     /// <summary>The number of <see cref="RoomMessageType.Unavailable"/>.</summary>
     public UnavailableCode? Code { get => (UnavailableCode?)Number; init => Number = (ulong?)value; }
-
-    /// <summary>Whether a refusal says that the host has too many open rooms.</summary>
-    public bool SaysHostIsFull =>
-        Code is { } code ? code == UnavailableCode.HostIsFull : Content.Span.EndsWith(System.Text.Encoding.UTF8.GetBytes(HostIsFull));
 
     /// <summary>The store for the messages about a further kind of rooms.</summary>
     public static StoreId StoreOf(string kind) => StoreId.Create("scuttlegen rooms 1", kind);

@@ -16,7 +16,7 @@ internal sealed class RoomReturn<TStore>
 
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(5);
 
-    // The device may be offline, and a host of 0.3.0 does not greet.
+    // The device may be offline.
     private static readonly TimeSpan LongestGreeting = TimeSpan.FromSeconds(5);
 
     private readonly HostConnection _connection;

@@ -9,7 +9,6 @@ internal sealed class WatchedRooms(Lock gate, Action<RoomMessage> send)
     private readonly HashSet<string> _asked = [];
     private HashSet<string> _named = [];
     private bool _followsList;
-    private int _limit;
 
     public byte[]? VersionOf(string room)
     {
@@ -26,7 +25,7 @@ internal sealed class WatchedRooms(Lock gate, Action<RoomMessage> send)
             if (followsList != _followsList) AskForList(followsList);
             _named = named;
             _followsList = followsList;
-            AskUpTo(_limit);
+            AskForNamed();
         }
     }
 
@@ -48,10 +47,8 @@ internal sealed class WatchedRooms(Lock gate, Action<RoomMessage> send)
         _versions.Clear();
         _asked.Clear();
         if (_followsList) AskForList(true);
-        AskUpTo(RoomMessage.MaxWatchedWithoutHello);
+        AskForNamed();
     }
-
-    public void NoteHello() => AskUpTo(RoomMessage.MaxWatched);
 
     public void NoteVersion(string room, ReadOnlySpan<byte> version)
     {
@@ -61,12 +58,11 @@ internal sealed class WatchedRooms(Lock gate, Action<RoomMessage> send)
 
     private void AskForList(bool follows) => send(new RoomMessage(RoomMessageType.WatchListed, Content: new[] { Convert.ToByte(follows) }));
 
-    private void AskUpTo(int limit)
+    private void AskForNamed()
     {
-        _limit = limit;
         foreach (var room in _named)
         {
-            if (_asked.Count < limit && _asked.Add(room)) send(new RoomMessage(RoomMessageType.Watch, room));
+            if (_asked.Count < RoomMessage.MaxWatched && _asked.Add(room)) send(new RoomMessage(RoomMessageType.Watch, room));
         }
     }
 }

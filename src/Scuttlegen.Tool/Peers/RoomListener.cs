@@ -54,7 +54,7 @@ internal sealed class RoomListener : ITransportReceiver
             var reader = new CborReader(frame[head.Length..]);
             var heartbeat = HeartbeatMessage.Read(ref reader);
             _heard[head.Sender] = heartbeat;
-            _pace.Note(head.Sender, heartbeat.Intervals ?? 1, _clock.Elapsed.TotalSeconds);
+            _pace.Note(head.Sender, heartbeat.Intervals, _clock.Elapsed.TotalSeconds);
         }
         catch (WireFormatException)
         {

@@ -53,20 +53,22 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task The_updates_that_the_last_release_has_accepted_without_a_handler_are_reported(bool inPostgres)
+    public async Task Stored_updates_that_a_host_has_accepted_without_a_handler_are_reported(bool inPostgres)
     {
         if (inPostgres) Postgres = await server.CreateDatabaseAsync();
         await DeployAsync(static _ => { });
         await Host.DispatchAsync(Room, new Placed("before the handler"), Soon);
         await DeployAsync(Decide);
         await Host.DispatchAsync(Room, new Placed("a"), Soon);
-        await DeployAsync(static rooms => Decide(AsLastRelease(rooms)));
+
+        // A host of 0.4.0 has ignored the table that says which actions need a decision.
+        await DeployAsync(Decide);
         await Host.DispatchAsync(Room, new Placed("b"), Soon);
-        await DeployAsync(static rooms => AsLastRelease(rooms));
+        await DeployAsync(static rooms => Prepare(rooms, "CREATE TABLE kept AS SELECT * FROM decided_kind; DELETE FROM decided_kind"));
         await Host.DispatchAsync(Room, [new Remarked("c"), new Placed("c")], userId: null, Soon);
         await Host.DispatchAsync(Room, new Placed("d"), Soon);
 
-        await DeployAsync(Decide);
+        await DeployAsync(static rooms => Decide(Prepare(rooms, "INSERT INTO decided_kind SELECT * FROM kept")));
         await WhenStuckAsync("has no decision for 2 accepted updates");
         await DeployAsync(Decide);
         await CloseRoomsAsync();
@@ -249,14 +251,14 @@ public sealed class OnceTests(PostgreSqlServer server) : AccountRig
         return rooms;
     }
 
-    /// <summary>A host of 0.4.0 does not know which actions need a decision.</summary>
-    private static RoomsBuilder<Account> AsLastRelease(RoomsBuilder<Account> rooms)
+    /// <summary>Lets the host run a statement before it uses its database.</summary>
+    private static RoomsBuilder<Account> Prepare(RoomsBuilder<Account> rooms, string sql)
     {
         var open = rooms.Settings.OpenDatabase!;
         rooms.Settings.OpenDatabase = async services =>
         {
             var database = await open(services);
-            database.MissingReleases.Add(HostTables.DecidedKind.Release);
+            await database.ExecuteAsync(sql);
             return database;
         };
         return rooms;

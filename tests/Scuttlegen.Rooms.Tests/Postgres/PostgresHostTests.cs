@@ -25,7 +25,7 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
     public ValueTask DisposeAsync() => _company.DisposeAsync();
 
     [Fact]
-    public async Task A_role_that_may_not_add_the_tables_for_reports_still_serves_its_rooms()
+    public async Task A_host_does_not_start_until_its_role_may_add_and_use_all_tables()
     {
         await (await _company.StartAsync("harbour")).StopAsync();
         var role = $"host_{Guid.NewGuid():N}";
@@ -38,15 +38,23 @@ public sealed class PostgresHostTests(PostgreSqlServer server) : IAsyncLifetime
             GRANT ALL ON ALL TABLES IN SCHEMA scuttlegen TO {role}
             """);
         _company.Database += $";Username={role};Password=test";
-        await _company.StartAsync();
-        Assert.Null(await _company.Host.DispatchAsync("harbour", new Found("rust"), Soon));
-        await _company.HealthSaysAsync("Grant its role CREATE");
+        Assert.Contains("CREATE TABLE IF NOT EXISTS backlog", await FindRefusalAsync(), StringComparison.Ordinal);
 
-        await owner.ExecuteAsync($"GRANT CREATE ON SCHEMA scuttlegen TO {role}");
+        await owner.ExecuteAsync($"GRANT CREATE ON SCHEMA scuttlegen TO {role}; REVOKE ALL ON scuttlegen.duty FROM {role}");
+        Assert.Contains($"IN SCHEMA \"scuttlegen\" TO {role};", await FindRefusalAsync(), StringComparison.Ordinal);
+
+        await owner.ExecuteAsync($"GRANT ALL ON scuttlegen.duty TO {role}");
         for (var start = 0; start < 2; start++)
         {
-            await _company.StopAsync();
             await (await _company.StartAsync()).HealthSaysAsync("Healthy");
+            Assert.Null(await _company.Host.DispatchAsync("harbour", new Found("rust"), Soon));
+            await _company.StopAsync();
+        }
+
+        async Task<string> FindRefusalAsync()
+        {
+            var refused = new Company(_company.Folder) { Database = _company.Database };
+            return (await Assert.ThrowsAsync<IOException>(() => refused.StartAsync())).Message;
         }
     }
 

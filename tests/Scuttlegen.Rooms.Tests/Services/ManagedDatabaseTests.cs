@@ -63,7 +63,7 @@ public sealed class ManagedDatabaseTests(PostgreSqlServer server) : IAsyncLifeti
     }
 
     [Fact]
-    public async Task The_tables_of_the_last_release_get_primary_keys_under_a_publication()
+    public async Task Tables_without_primary_keys_get_them_under_a_publication()
     {
         await WriteAsync();
         await SqlAsync($"{DropKeys}; CREATE PUBLICATION changes FOR ALL TABLES");

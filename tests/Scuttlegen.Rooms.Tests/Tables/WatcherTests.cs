@@ -101,17 +101,6 @@ public abstract class WatcherTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_host_that_cannot_keep_receipts_says_so_and_still_projects()
-    {
-        await _company.StartAsync("mill");
-        _company.Host.Parts.Database.MissingReleases.Add(HostTables.Receipt.Release);
-        await _company.Host.Parts.Database.ExecuteAsync("DROP TABLE receipt");
-        Assert.Contains("The host cannot use the tables", await _company.CheckHealthAsync());
-        await _company.Host.DispatchAsync("mill", new Found("rust"), Soon);
-        await ShowsAsync("mill 0");
-    }
-
-    [Fact]
     public async Task A_missing_table_is_reported_although_all_rooms_are_closed()
     {
         await FillAsync();

@@ -122,7 +122,7 @@ public sealed class TokenUserTests(PostgreSqlServer server) : IAsyncDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Users_of_the_last_release_keep_their_persons_under_a_new_issuer(bool usesPostgres)
+    public async Task Users_that_were_stored_without_an_index_keep_their_persons_under_a_new_issuer(bool usesPostgres)
     {
         if (usesPostgres) _company.Database = await server.CreateDatabaseAsync();
         await StartAsync();

@@ -34,21 +34,18 @@ public class ComparisonTests
         Assert.InRange(common.Count(source => found.Exists(parts => parts.Contains(source))), 0, 30);
     }
 
-    /// <summary>Peers of 0.1.0 do not know comparisons, and do not say how often they send heartbeats.</summary>
-    [Theory]
-    [InlineData(null, MessageType.Pull)]
-    [InlineData(1U, MessageType.Compare)]
-    public void Only_peers_that_know_comparisons_are_asked_for_one(uint? intervals, uint expected)
+    [Fact]
+    public void A_peer_with_many_sources_asks_for_a_comparison()
     {
-        var peer = Ask(intervals);
-        Assert.Equal(expected, SentFrame.TypeOf(Assert.Single(peer.Output.Frames, static item => item.Peer == Other).Frame));
+        var peer = Ask();
+        Assert.Equal(MessageType.Compare, SentFrame.TypeOf(Assert.Single(peer.Output.Frames, static item => item.Peer == Other).Frame));
     }
 
     /// <summary>If a hostile peer names a group again and again, the comparison would never end.</summary>
     [Fact]
     public void A_comparison_ends_although_the_answers_go_back()
     {
-        var peer = Ask(intervals: 1);
+        var peer = Ask();
         for (var i = 0; i < 3; i++)
         {
             var question = Take(peer, MessageType.Compare);
@@ -69,7 +66,7 @@ public class ComparisonTests
     }
 
     /// <summary>A peer that has just heard that another one holds something else, and asks for it.</summary>
-    private static Replica<Ledger> Ask(uint? intervals)
+    private static Replica<Ledger> Ask()
     {
         var peer = new Replica<Ledger>(new LedgerTable(), Lab.Store, Lab.SourceOf(1), new StoreOptions(), new Random(1))
         {
@@ -79,7 +76,7 @@ public class ComparisonTests
         peer.Dispatch(LedgerTable.AddedKind, new Added(1), 0);
         peer.EndTurn(TimeSpan.Zero);
         peer.StoreOutput();
-        peer.Receive(new HeartbeatMessage(5, default, null, null, Session: 1, Intervals: intervals).ToFrame(Lab.Store, Other), TimeSpan.Zero);
+        peer.Receive(new HeartbeatMessage(5, default, null, null, Session: 1).ToFrame(Lab.Store, Other), TimeSpan.Zero);
         peer.Tick(TimeSpan.FromSeconds(0.5));
         return peer;
     }

@@ -39,13 +39,20 @@ public class HeartbeatTests
         Assert.Equal(60, CountHeartbeats(60, 99, intervals: 1));
     }
 
-    /// <summary>Such a peer takes others for gone after five intervals without a heartbeat.</summary>
+    /// <summary>Its sender would ignore comparisons, so this peer would never get its updates.</summary>
     [Fact]
-    public void A_peer_is_never_silent_for_long_if_an_older_one_is_in_the_room()
+    public void A_heartbeat_without_intervals_is_refused_and_its_sender_is_named()
     {
-        Hear(999, intervals: 1);
-        Hear(1, intervals: null, first: 999);
-        for (var i = 0; i < 20; i++) Assert.InRange(CountHeartbeats(4, 1000, intervals: null), 1, 4);
+        var sender = Lab.SourceOf(7);
+        var whole = new HeartbeatMessage(1, default, null, null, Session: 1).ToFrame(Lab.Store, sender);
+        var head = FrameHead.TryRead(whole)!.Value.Length;
+
+        // One field less in the array, and without the last byte, which holds the intervals.
+        _replica.Receive([.. whole[..head], (byte)(whole[head] - 1), .. whole[(head + 1)..^1]], TimeSpan.Zero);
+        _replica.EndTurn(TimeSpan.Zero);
+        var refused = Assert.Single(_replica.Output.Events.OfType<FrameRefused>());
+        Assert.Equal((sender, Refusal.UnknownVersion), (refused.Peer, refused.Refusal));
+        Assert.Equal(0, _replica.Members.Count);
     }
 
     /// <summary>The other peers of a large room may have left, so that this one knows only a few.</summary>
@@ -68,7 +75,7 @@ public class HeartbeatTests
     }
 
     /// <summary>Lets some seconds pass, during which the others are heard once in four of them.</summary>
-    private int CountHeartbeats(int seconds, int others, uint? intervals)
+    private int CountHeartbeats(int seconds, int others, uint intervals)
     {
         var count = 0;
         for (var end = _now + seconds; _now < end; _now++)
@@ -82,9 +89,9 @@ public class HeartbeatTests
         return count;
     }
 
-    private void Hear(int others, uint? intervals, int first = 0)
+    private void Hear(int others, uint intervals)
     {
-        for (var i = first; i < first + others; i++)
+        for (var i = 0; i < others; i++)
         {
             var heartbeat = new HeartbeatMessage(_replica.DigestHash, default, null, null, Session: 1, Intervals: intervals);
             _replica.Receive(

@@ -36,22 +36,4 @@ public sealed class LongProofTests
         _lab.Run(10);
         Assert.Equal(1, newcomer.Count<FeedFrozen>());
     }
-
-    /// <summary>It would miss the whole reply, with all batches in it. Its heartbeats name no intervals.</summary>
-    [Theory]
-    [InlineData(null, false)]
-    [InlineData(1u, true)]
-    public void A_peer_of_the_first_release_gets_no_reply_that_needs_fragments(uint? intervals, bool needsFragments)
-    {
-        _holder.Write(1);
-        Acquaintance.Of(_holder.Replica, Asker);
-        var heartbeat = new HeartbeatMessage(42, default, null, null, Session: 1, Intervals: intervals);
-        _holder.Replica.Receive(heartbeat.ToFrame(Lab.Store, Asker), _lab.Now);
-        _holder.Turn();
-        var pull = new PullMessage(1, FrameBytes, null, null, []) { Proofs = [], Token = _holder.Replica.TokenFor(Asker) };
-        _holder.Replica.Receive(pull.ToFrame(Lab.Store, Asker), _lab.Now);
-        var answers = _holder.Turn().Where(static sent => sent.Peer == Asker);
-        var reply = Assert.Single(answers, static sent => GossipFrame.UseOf(sent.Frame) == GossipFrameUse.Tells);
-        Assert.Equal(needsFragments, reply.Frame.Length > FrameBytes);
-    }
 }

@@ -63,17 +63,12 @@ public sealed class PeerRulesTests
     {
         var lab = new Lab(3);
         var one = lab.Add(1, table: new LedgerTable { RulesHash = "a" }, options: Old);
-        var released = Lab.SourceOf(2);
-        one.Replica.Receive(new HeartbeatMessage(0, default, null, "Bob", Session: 7).ToFrame(Lab.Store, released), TimeSpan.Zero);
+        var other = Lab.SourceOf(2);
+        one.Replica.Receive(new HeartbeatMessage(0, default, null, "Bob", Session: 7).ToFrame(Lab.Store, other), TimeSpan.Zero);
         var seen = Assert.Single(Peers(one));
         Assert.Equal((PeerRules.Unknown, null), (seen.Rules, seen.Build));
         one.Turn();
         Assert.Equal(0, one.Count<PeerRulesDiffer>());
-
-        // Programs that were compiled for the first release create and deconstruct a PeerInfo in this way.
-        Assert.Equal(new PeerInfo(released, "Bob"), seen with { Build = Old.Build });
-        var (source, name) = seen;
-        Assert.Equal((released, "Bob"), (source, name));
     }
 
     [Theory]

@@ -3,7 +3,7 @@ using Scuttlegen.Sync;
 namespace Scuttlegen.Hosting;
 
 /// <summary>
-/// Instances pass a cause to each other as its four fields, as 0.3.0 does. A given reason travels in the field that its cause does not
+/// Instances pass a cause to each other as its four fields. A given reason travels in the field that its cause does not
 /// use, as its payload in Base64, a space, and its kind.
 /// </summary>
 internal static class PackedCause

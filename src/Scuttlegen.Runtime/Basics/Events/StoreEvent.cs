@@ -77,7 +77,7 @@ public sealed record TransportTooNarrow(int MaxFrameBytes) : StoreEvent
     /// <inheritdoc/>
     public override string Message =>
         $"The transport carries frames of at most {MaxFrameBytes} bytes, but a full batch needs {WireLimits.MinFrameBytes}. "
-        + "Longer frames are sent in fragments, which peers of 0.1.0 cannot read. Raise the medium's limit (for NATS: max_payload).";
+        + "Longer frames are sent in fragments. Raise the medium's limit (for NATS: max_payload).";
 }
 
 /// <summary>
@@ -97,7 +97,7 @@ public enum Refusal
     /// <summary>The frame is not a canonically encoded gossip message.</summary>
     Undecodable,
 
-    /// <summary>The frame is of another major version of the protocol.</summary>
+    /// <summary>The frame is of another major version of the protocol, or its sender runs a release that is too old.</summary>
     UnknownVersion,
 
     /// <summary>The frame belongs to another store or room.</summary>

@@ -27,10 +27,7 @@ internal sealed class FragmentingLink : ITransportLink, ITransportReceiver
     private FragmentingLink(StoreId store, Source self, ITransportReceiver receiver) =>
         (_store, _self, _receiver) = (store, self, receiver);
 
-    /// <summary>
-    /// The limit of the medium itself. The store keeps its frames within this limit if it can, because peers of Scuttlegen 0.1.0 cannot
-    /// read fragments.
-    /// </summary>
+    /// <summary>The limit of the medium itself. The store keeps within it if it can, because one lost fragment loses a frame.</summary>
     public int MaxFrameBytes => _link!.MaxFrameBytes;
 
     public bool ReachesEveryPeer => _link!.ReachesEveryPeer;

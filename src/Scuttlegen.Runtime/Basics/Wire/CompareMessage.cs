@@ -2,7 +2,7 @@ namespace Scuttlegen.Wire;
 
 /// <summary>
 /// Asks in which parts the receiver's digest differs from the sender's. For this, a digest is divided into groups, and each group into
-/// parts (<see cref="DigestParts"/>). The answer is a <see cref="DifferencesMessage"/>. Peers of 0.1.0 ignore this message.
+/// parts (<see cref="DigestParts"/>). The answer is a <see cref="DifferencesMessage"/>.
 /// </summary>
 /// <remarks>On the wire: <c>[request, [hash, …], token or null]</c>.</remarks>
 /// <param name="Request">A random number that the answer repeats.</param>

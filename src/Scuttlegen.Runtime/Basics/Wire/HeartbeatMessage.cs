@@ -8,8 +8,7 @@ namespace Scuttlegen.Wire;
 /// intervals, asked intervals or 0, confirmed digest or null, condition or null, state version]</c>.
 /// </para>
 /// <para>
-/// Only the first four fields are required. Older peers leave out the fields that they do not know. A field can be left out only together
-/// with all fields after it.
+/// The last four fields are optional. A field can be left out only together with all fields after it.
 /// </para>
 /// </remarks>
 /// <param name="DigestHash">
@@ -21,8 +20,8 @@ namespace Scuttlegen.Wire;
 /// <param name="StateHash">The first 8 bytes of the hash of the sender's state; <see langword="null"/> if the hash is not known.</param>
 /// <param name="Name">A display name of the sender; <see langword="null"/> if it has none.</param>
 /// <param name="Session">
-/// A random number, drawn each time a store is opened; <see langword="null"/> from older peers. If two processes run under one source, they
-/// notice each other by different sessions.
+/// A random number, drawn each time a store is opened. If two processes run under one source, they notice each other by different
+/// sessions.
 /// </param>
 /// <param name="EvidenceHash">
 /// A hash over the evidence that the sender holds; 0 if it has none. Evidence is the batches that were cut off from forked feeds.
@@ -41,10 +40,7 @@ namespace Scuttlegen.Wire;
 /// The build that the sender runs; <see langword="null"/> if its application does not set <see cref="StoreOptions.Build"/>.
 /// </param>
 /// <param name="KeepsHistory">Whether the sender keeps the old updates that other peers delete after a cut of the log.</param>
-/// <param name="Intervals">
-/// How many heartbeat intervals pass between two heartbeats of the sender, on average. It is 1 in small rooms; <see langword="null"/> from
-/// older peers, which send a heartbeat in every interval.
-/// </param>
+/// <param name="Intervals">How many heartbeat intervals pass between two heartbeats of the sender, on average; 1 in small rooms.</param>
 /// <param name="AskedIntervals">
 /// From a host of rooms: a peer that has no other neighbour, and the same digest, need send only one heartbeat in so many intervals.
 /// </param>
@@ -58,7 +54,7 @@ internal readonly record struct HeartbeatMessage(
     ChainHash Fingerprint,
     ulong? StateHash,
     string? Name,
-    ulong? Session = null,
+    ulong Session = 0,
     ulong EvidenceHash = 0,
     ReadOnlyMemory<byte> Signature = default,
     RoomKeyId? Key = null,
@@ -66,7 +62,7 @@ internal readonly record struct HeartbeatMessage(
     ulong? Rules = null,
     ApplicationBuild? Build = null,
     bool KeepsHistory = false,
-    uint? Intervals = null,
+    uint Intervals = 1,
     uint? AskedIntervals = null,
     ulong? ConfirmedDigest = null,
     PeerCondition? Condition = null,
@@ -75,10 +71,13 @@ internal readonly record struct HeartbeatMessage(
     /// <summary>The largest length of the name of a peer or build, and of the version of a build, in characters.</summary>
     public const int MaxNameLength = 64;
 
-    private const int RequiredFields = 4;
+    private const int RequiredFields = 14;
 
     // Enough for a heartbeat with an Ed25519 signature and a few throttled keys.
     private const int MaxStackBytes = 1280;
+
+    /// <summary>Whether a heartbeat lacks fields that this version needs. It does not move the caller's reader.</summary>
+    public static bool IsTooShort(CborReader reader) => reader.ReadArrayHeader() < RequiredFields;
 
     public static HeartbeatMessage Read(ref CborReader reader)
     {
@@ -87,27 +86,27 @@ internal readonly record struct HeartbeatMessage(
         var fingerprint = reader.ReadHash();
         ulong? stateHash = reader.TryReadNull() ? null : reader.ReadHash64();
         var name = ReadName(ref reader);
-        ulong? session = optionalFields > 0 ? reader.ReadHash64() : null;
-        var evidenceHash = optionalFields > 1 ? reader.ReadHash64() : 0;
-        ReadOnlyMemory<byte> signature = optionalFields > 2 && !reader.TryReadNull() ? reader.ReadSignature().ToArray() : default;
-        var key = optionalFields > 3 ? reader.ReadRoomKeyId() : null;
-        var missingKeysHash = optionalFields > 4 ? reader.ReadHash64() : 0;
-        ulong? rules = optionalFields > 5 && !reader.TryReadNull() ? reader.ReadHash64() : null;
-        var build = optionalFields > 6 ? ReadName(ref reader) : null;
-        var version = optionalFields > 7 ? ReadName(ref reader) : null;
-        var keepsHistory = optionalFields > 8 && reader.ReadBoolean();
-        uint? intervals = optionalFields > 9 ? reader.ReadUInt32() : null;
-        uint? askedIntervals = optionalFields > 10 ? reader.ReadUInt32() : null;
-        ulong? confirmedDigest = optionalFields > 11 && !reader.TryReadNull() ? reader.ReadHash64() : null;
-        var condition = optionalFields > 12 && !reader.TryReadNull() ? PeerCondition.Read(ref reader) : null;
-        var stateVersion = optionalFields > 13 ? reader.ReadUInt32() : 0;
-        reader.SkipValues(Math.Max(0, optionalFields - 14));
+        var session = reader.ReadHash64();
+        var evidenceHash = reader.ReadHash64();
+        ReadOnlyMemory<byte> signature = reader.TryReadNull() ? default : reader.ReadSignature().ToArray();
+        var key = reader.ReadRoomKeyId();
+        var missingKeysHash = reader.ReadHash64();
+        ulong? rules = reader.TryReadNull() ? null : reader.ReadHash64();
+        var build = ReadName(ref reader);
+        var version = ReadName(ref reader);
+        var keepsHistory = reader.ReadBoolean();
+        var intervals = reader.ReadUInt32();
+        uint? askedIntervals = optionalFields > 0 ? reader.ReadUInt32() : null;
+        ulong? confirmedDigest = optionalFields > 1 && !reader.TryReadNull() ? reader.ReadHash64() : null;
+        var condition = optionalFields > 2 && !reader.TryReadNull() ? PeerCondition.Read(ref reader) : null;
+        var stateVersion = optionalFields > 3 ? reader.ReadUInt32() : 0;
+        reader.SkipValues(Math.Max(0, optionalFields - 4));
         return new HeartbeatMessage(digestHash, fingerprint, stateHash, name, session, evidenceHash, signature, key, missingKeysHash, rules)
         {
             Build = build is null ? null : new ApplicationBuild(build, version),
             KeepsHistory = keepsHistory,
             Intervals = intervals,
-            AskedIntervals = askedIntervals == 0 && optionalFields > 11 ? null : askedIntervals,
+            AskedIntervals = askedIntervals == 0 && optionalFields > 1 ? null : askedIntervals,
             ConfirmedDigest = confirmedDigest,
             Condition = condition,
             StateVersion = stateVersion,
@@ -122,40 +121,31 @@ internal readonly record struct HeartbeatMessage(
         var writer = new CborWriter(size <= MaxStackBytes ? stackalloc byte[MaxStackBytes] : new byte[size]);
         Frame.WriteHead(ref writer, store, sender, MessageType.Heartbeat);
 
-        // Each flag says whether to write a group of fields. If a later group is written, all earlier ones must be written, too. Without a
-        // session, only the required fields are written.
-        var hasCondition = Condition is not null || StateVersion > 0;
-        var hasAsked = AskedIntervals is not null || ConfirmedDigest is not null || hasCondition;
-        var hasIntervals = Intervals is not null || hasAsked;
-        var hasHistory = KeepsHistory || hasIntervals;
-        var hasRules = hasHistory || Rules is not null || Build is not null;
-        var hasKeys = hasRules || Key is not null || MissingKeysHash != 0;
-        var optionalFields = StateVersion > 0 ? 14 : hasCondition ? 13
-            : ConfirmedDigest is not null ? 12 : hasAsked ? 11 : hasIntervals ? 10 : hasHistory ? 9 : hasRules ? 8 : hasKeys ? 5 : 3;
-        writer.WriteArrayHeader(Session is null ? RequiredFields : RequiredFields + optionalFields);
+        var optionalFields = StateVersion > 0 ? 4
+            : Condition is not null ? 3
+            : ConfirmedDigest is not null ? 2
+            : AskedIntervals is not null ? 1
+            : 0;
+        writer.WriteArrayHeader(RequiredFields + optionalFields);
         writer.WriteHash64(DigestHash);
         writer.WriteHash(Fingerprint);
         if (StateHash is { } stateHash) writer.WriteHash64(stateHash);
         else writer.WriteNull();
         WriteName(ref writer, Name);
-        if (Session is { } session)
-        {
-            writer.WriteHash64(session);
-            writer.WriteHash64(EvidenceHash);
-            if (Signature.IsEmpty) writer.WriteNull();
-            else writer.WriteBytes(Signature.Span);
-            if (hasKeys) WriteKeys(ref writer);
-            if (hasRules) WriteRules(ref writer);
-            if (hasHistory) writer.WriteBoolean(KeepsHistory);
-            if (hasIntervals) writer.WriteUInt32(Intervals ?? 1);
-            if (hasAsked) writer.WriteUInt32(AskedIntervals ?? 0);
-            if (ConfirmedDigest is { } confirmed) writer.WriteHash64(confirmed);
-            else if (hasCondition) writer.WriteNull();
-            if (Condition is not null) Condition.Write(ref writer);
-            else if (hasCondition) writer.WriteNull();
-            if (StateVersion > 0) writer.WriteUInt32(StateVersion);
-        }
-
+        writer.WriteHash64(Session);
+        writer.WriteHash64(EvidenceHash);
+        if (Signature.IsEmpty) writer.WriteNull();
+        else writer.WriteBytes(Signature.Span);
+        WriteKeys(ref writer);
+        WriteRules(ref writer);
+        writer.WriteBoolean(KeepsHistory);
+        writer.WriteUInt32(Intervals);
+        if (optionalFields > 0) writer.WriteUInt32(AskedIntervals ?? 0);
+        if (ConfirmedDigest is { } confirmed) writer.WriteHash64(confirmed);
+        else if (optionalFields > 1) writer.WriteNull();
+        if (Condition is not null) Condition.Write(ref writer);
+        else if (optionalFields > 2) writer.WriteNull();
+        if (StateVersion > 0) writer.WriteUInt32(StateVersion);
         return writer.Written.ToArray();
     }
 

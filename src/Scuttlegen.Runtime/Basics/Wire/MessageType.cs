@@ -39,24 +39,24 @@ internal static class MessageType
     /// <summary>Carries parts of a snapshot.</summary>
     public const uint Chunks = 15;
 
-    /// <summary>Carries records of presence. Peers of 0.1.0 and 0.2.0 ignore it.</summary>
+    /// <summary>Carries records of presence.</summary>
     public const uint Presence = 16;
 
-    /// <summary>A <see cref="Wire.Suspicion"/>. Peers up to 0.3.0 ignore it.</summary>
+    /// <summary>A <see cref="Wire.Suspicion"/>.</summary>
     public const uint Suspicion = 18;
 
     /// <summary>
-    /// Helps to find the first update after which the states of two peers differ (<see cref="Wire.StateProbe"/>). Peers of 0.1.0 ignore it.
+    /// Helps to find the first update after which the states of two peers differ (<see cref="Wire.StateProbe"/>).
     /// </summary>
     public const uint StateProbe = 32;
 
-    /// <summary>Asks in which parts two digests differ (<see cref="CompareMessage"/>). Peers of 0.1.0 ignore it.</summary>
+    /// <summary>Asks in which parts two digests differ (<see cref="CompareMessage"/>).</summary>
     public const uint Compare = 34;
 
     /// <summary>Answers a comparison (<see cref="DifferencesMessage"/>).</summary>
     public const uint Differences = 36;
 
-    /// <summary>A piece of a frame that is too long for a medium (<see cref="FragmentMessage"/>). Peers of 0.1.0 ignore it.</summary>
+    /// <summary>A piece of a frame that is too long for a medium (<see cref="FragmentMessage"/>).</summary>
     public const uint Fragment = 38;
 
     /// <summary>A <see cref="FarewellMessage"/>.</summary>
@@ -74,6 +74,6 @@ internal static class MessageType
     /// <summary>Carries such reasons.</summary>
     public const uint Reasons = 56;
 
-    /// <summary>A <see cref="PositionMessage"/>. Peers up to 0.4.0 ignore it.</summary>
+    /// <summary>A <see cref="PositionMessage"/>.</summary>
     public const uint Position = 58;
 }

@@ -7,7 +7,7 @@ namespace Scuttlegen.Wire;
 /// <summary>Whether a peer answers a <see cref="PositionMessage"/>.</summary>
 internal enum AuthorityLink
 {
-    /// <summary>The peer is a keeper, or of a release before 0.5.0.</summary>
+    /// <summary>The peer is a keeper.</summary>
     Unknown = 0,
     IsAuthority = 1,
     Relays = 2,
@@ -37,7 +37,7 @@ internal sealed record PeerCondition(bool IsServer, SyncCause Cause, bool IsOnPr
 
     public AuthorityLink Link { get; init; }
 
-    /// <summary>From a host. Earlier releases would take these for a stall if they were in <see cref="Cause"/>.</summary>
+    /// <summary>From a host. Unlike a <see cref="Cause"/>, these do not stall its devices.</summary>
     public HostTroubles Troubles { get; init; }
 
     /// <summary>How many bytes <see cref="Throttled"/> takes at most.</summary>

@@ -41,7 +41,7 @@ internal sealed record EvidenceEntry(Source Source, ulong[] Hashes)
 /// [excluded source, …], [source, [hash, …], …], token or null, only named, cut hash, [group, parts, …]]</c>. The first five fields are the
 /// parameters of this record. The others are <see cref="Proofs"/>, <see cref="Excluded"/>, <see cref="Evidence"/>, <see cref="Token"/>,
 /// <see cref="OnlyNamed"/>, <see cref="Cut"/> and <see cref="Parts"/>. The last field is left out if <see cref="Parts"/> is
-/// <see langword="null"/>. In that case the cut hash is left out too if it is 0. Older peers may send only the first five fields.
+/// <see langword="null"/>. In that case the cut hash is left out too if it is 0.
 /// </remarks>
 /// <param name="Request">A random number that the reply repeats, so that only a peer that has received the pull can answer it.</param>
 /// <param name="Budget">The most bytes of batches that the reply may hold.</param>
@@ -68,7 +68,7 @@ internal sealed record PullMessage(uint Request, uint Budget, Source? First, Sou
     /// <summary>The most sources that one pull excludes.</summary>
     public const int MaxExcluded = 256;
 
-    private const int RequiredFields = 5;
+    private const int RequiredFields = 10;
     private const int AllFields = 12;
 
     /// <summary>
@@ -76,11 +76,8 @@ internal sealed record PullMessage(uint Request, uint Budget, Source? First, Sou
     /// </summary>
     public ulong Cut { get; init; }
 
-    /// <summary>
-    /// The fork proofs that the sender holds for sources in the range of the digest, in the order of the sources; <see langword="null"/>
-    /// from an older peer, which does not know fork proofs.
-    /// </summary>
-    public ProofEntry[]? Proofs { get; init; } = [];
+    /// <summary>The fork proofs that the sender holds for sources in the range of the digest, in the order of the sources.</summary>
+    public ProofEntry[] Proofs { get; init; } = [];
 
     /// <summary>
     /// The sources whose batches the receiver should leave out, because the sender cannot accept more of them at the moment.
@@ -121,13 +118,13 @@ internal sealed record PullMessage(uint Request, uint Budget, Source? First, Sou
         Source? first = reader.TryReadNull() ? null : reader.ReadSource();
         Source? end = reader.TryReadNull() ? null : reader.ReadSource();
         var digest = ReadDigest(ref reader);
-        var proofs = optionalFields > 0 ? ReadProofs(ref reader) : null;
-        var excluded = optionalFields > 1 ? ReadSources(ref reader) : [];
-        var evidence = optionalFields > 2 ? ReadEvidence(ref reader) : [];
-        var token = optionalFields > 3 ? reader.ReadToken() : null;
-        var onlyNamed = optionalFields > 4 && reader.ReadBoolean();
-        var cut = optionalFields > 5 ? reader.ReadHash64() : 0;
-        var parts = optionalFields > 6 ? DigestParts.Read(ref reader) : null;
+        var proofs = ReadProofs(ref reader);
+        var excluded = ReadSources(ref reader);
+        var evidence = ReadEvidence(ref reader);
+        var token = reader.ReadToken();
+        var onlyNamed = reader.ReadBoolean();
+        var cut = optionalFields > 0 ? reader.ReadHash64() : 0;
+        var parts = optionalFields > 1 ? DigestParts.Read(ref reader) : null;
         reader.SkipValues(Math.Max(0, optionalFields - (AllFields - RequiredFields)));
         return new PullMessage(request, budget, first, end, digest)
         {
@@ -146,7 +143,7 @@ internal sealed record PullMessage(uint Request, uint Budget, Source? First, Sou
         // 64 bytes are enough for the heads of the lists and for all fields of a fixed size, except the sources First and End.
         var buffer = new byte[Frame.MaxHeadBytes + 64 + (2 * Source.Size)
             + (Digest.Length * DigestEntry.MaxBytes)
-            + ((Proofs?.Length ?? 0) * ProofEntry.MaxBytes)
+            + (Proofs.Length * ProofEntry.MaxBytes)
             + (Excluded.Length * CborSize.Source)
             + (Parts?.MaxSize ?? 0)
             + Evidence.Sum(static entry => EvidenceEntry.MaxHeadBytes + (9 * entry.Hashes.Length))];
@@ -256,8 +253,8 @@ internal sealed record PullMessage(uint Request, uint Budget, Source? First, Sou
 
     private void WriteProofs(ref CborWriter writer)
     {
-        writer.WriteArrayHeader(2 * (Proofs?.Length ?? 0));
-        foreach (var (source, hash) in Proofs ?? [])
+        writer.WriteArrayHeader(2 * Proofs.Length);
+        foreach (var (source, hash) in Proofs)
         {
             writer.WriteSource(source);
             writer.WriteHash64(hash);

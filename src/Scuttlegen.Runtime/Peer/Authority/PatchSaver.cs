@@ -7,7 +7,7 @@ namespace Scuttlegen;
 /// <summary>Keeps the patch to a host's last cut, because most devices ask for it only after the room was closed.</summary>
 internal sealed class PatchSaver<TState>(ModuleContext context, CutChoice<TState> cuts, SnapshotTransfer snapshots) : Module
 {
-    // It begins with the key of the confirmed state, so a cut that prunes deletes it, also in version 0.3.0.
+    // It begins with the key of the confirmed state, so a cut that prunes deletes it.
     private const string Key = "order/state-patch";
 
     /// <summary>Offers the stored patch if it belongs to the loaded cut.</summary>

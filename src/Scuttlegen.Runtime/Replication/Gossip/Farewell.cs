@@ -60,7 +60,7 @@ internal sealed class Farewell : Module
             .Select(static member => member.Source));
         if (!IsServing) return;
 
-        // A member may not have heard of this peer yet. Earlier versions pull because of the heartbeat.
+        // A member may not have heard of this peer yet.
         _gossip.SendHeartbeatNow();
         foreach (var peer in _awaited) Send(peer, _feeds.DigestHash);
     }

@@ -16,16 +16,13 @@ internal sealed partial class GossipProtocol
     public int MaxSourcesWithoutComparison { get; set; } = 64;
 
     /// <summary>
-    /// Whether to compare before pulling. Four conditions must hold: this peer knows enough sources for a comparison to pay off, the
-    /// request fits a frame, no clones share the address (they differ in different parts), and the other peer is known to understand the
-    /// request. Peers of Scuttlegen 0.1.0 do not. They are recognized by their heartbeats, which lack <see cref="Member.Intervals"/>.
+    /// Whether to compare before pulling. Three conditions must hold: this peer knows enough sources for a comparison to pay off, the
+    /// request fits a frame, and no clones share the address (they differ in different parts).
     /// </summary>
     private bool MayCompare(Source peer) =>
         _feeds.Count > MaxSourcesWithoutComparison
         && MaxFrameBytes >= CompareMessage.MaxFrameBytes
-        && _addresses.TokensFrom(peer).Length == 1
-        && Members.TryGet(peer, out var member)
-        && member!.Intervals is not null;
+        && _addresses.TokensFrom(peer).Length == 1;
 
     /// <summary>Asks a peer in which parts the digests differ. <see cref="ReceiveDifferences"/> then sends the pull.</summary>
     private void StartComparison(Source from, int firstGroup, TimeSpan now, bool isRestarted = false)

@@ -46,16 +46,10 @@ internal sealed partial class GossipProtocol
     }
 
     /// <summary>
-    /// The longest frame that may hold a proof. A proof that lists many batches or kinds can be too long for the medium. So if every member
-    /// can read fragments, the limit is at least <see cref="WireLimits.MinFrameBytes"/>, and a frame that is too long for the medium is
-    /// sent in fragments. Otherwise the limit is that of the medium. Peers of version 0.1.0 cannot read fragments: they would lose each
-    /// reply that holds such a proof, and the batches in that reply.
+    /// The longest frame that may hold a proof. A proof that lists many batches or kinds can be too long for the medium. It is then sent in
+    /// fragments.
     /// </summary>
-    private int MaxProofFrameBytes =>
-        MaxFrameBytes < WireLimits.MinFrameBytes && AllMembersReadFragments ? WireLimits.MinFrameBytes : MaxFrameBytes;
-
-    // A member reads fragments if its heartbeats say how often it sends them (Intervals). Only peers of version 0.1.0 do neither.
-    private bool AllMembersReadFragments => Members.All.All(static member => member.Intervals is not null);
+    private int MaxProofFrameBytes => Math.Max(MaxFrameBytes, WireLimits.MinFrameBytes);
 
     private int MaxProofBytes => MaxProofFrameBytes - FrameOverhead;
 
@@ -123,8 +117,8 @@ internal sealed partial class GossipProtocol
     /// </summary>
     private void ReceiveOwnHeartbeat(HeartbeatMessage heartbeat, Arrival arrival)
     {
-        if (heartbeat.Session is not { } session || session == _session) return;
-        if (!_feeds.Signatures.IsSessionOf(Self, session, heartbeat.Signature.Span))
+        if (heartbeat.Session == _session) return;
+        if (!_feeds.Signatures.IsSessionOf(Self, heartbeat.Session, heartbeat.Signature.Span))
         {
             _refusals.Add(Self, Refusal.BadSignature, "a heartbeat under this peer's own source, which it has not signed");
             return;

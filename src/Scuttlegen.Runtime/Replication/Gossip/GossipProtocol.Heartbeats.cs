@@ -18,7 +18,7 @@ internal sealed partial class GossipProtocol
     private double _heartbeatSpread = 1;
 
     // What a host had asked of this peer when it last sent a heartbeat.
-    private (int Intervals, ulong? Session)? _granted;
+    private (int Intervals, ulong Session)? _granted;
 
     /// <summary>
     /// The average number of heartbeat intervals from one heartbeat of this peer to the next. It is more than 1 only in a large room in

@@ -112,7 +112,7 @@ internal sealed partial class GossipProtocol
     private ulong? NoteAskerIsAhead(Source from, PullMessage pull)
     {
         var theirs = pull.Digest.Aggregate(pull.Cut, static (hash, entry) => hash ^ entry.Hash);
-        foreach (var entry in pull.Proofs ?? []) theirs ^= entry.Hash;
+        foreach (var entry in pull.Proofs) theirs ^= entry.Hash;
 
         // Pull from an asker that is not a member (a peer known by its heartbeats) only if the table of members is full: the asker may then
         // have sent heartbeats and lost its place there. If the table has room, the asker probably sends no heartbeats. Such a peer only

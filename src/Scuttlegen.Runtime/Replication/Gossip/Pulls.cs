@@ -220,15 +220,11 @@ internal static class Pulls
         return entries;
     }
 
-    /// <summary>
-    /// Collects the fork proofs that the asker lacks: as many as fit the budget, but at least one. If the pull has no list of proofs, the
-    /// asker runs a version that cannot read proofs, and gets none.
-    /// </summary>
+    /// <summary>Collects the fork proofs that the asker lacks: as many as fit the budget, but at least one.</summary>
     private static List<ForkProof> TakeProofs(
         ForkProofs held, PullMessage pull, int budget, int maxProofBytes, ref bool askerIsAhead, ref bool more)
     {
         var proofs = new List<ForkProof>();
-        if (pull.Proofs is null) return proofs;
         var theirs = new Dictionary<Source, ulong>();
         foreach (var entry in pull.Proofs) theirs[entry.Source] = entry.Hash;
         foreach (var proof in held.All)
@@ -259,8 +255,8 @@ internal static class Pulls
     /// </summary>
     private static HashSet<Source> FindSharedProofs(ForkProofs held, PullMessage pull, List<ForkProof> answered)
     {
-        var theirs = (pull.Proofs ?? []).Where(entry => held.Of(entry.Source)?.Hash == entry.Hash).Select(static entry => entry.Source);
-        var named = (pull.Proofs ?? []).Select(static entry => entry.Source).ToHashSet();
+        var theirs = pull.Proofs.Where(entry => held.Of(entry.Source)?.Hash == entry.Hash).Select(static entry => entry.Source);
+        var named = pull.Proofs.Select(static entry => entry.Source).ToHashSet();
         return [.. theirs, .. answered.Select(static proof => proof.Source).Where(source => !named.Contains(source))];
     }
 

@@ -1,8 +1,7 @@
 namespace Scuttlegen.Wire;
 
 /// <summary>
-/// The answer to a pull. It is the CBOR array <c>[request, more, [sections], [proofs], missing]</c>. Older peers send no list of proofs,
-/// and <c>missing</c> is absent if it is 0.
+/// The answer to a pull. It is the CBOR array <c>[request, more, [sections], [proofs], missing]</c>. The last field is absent if it is 0.
 /// </summary>
 /// <param name="Request">The number of the pull.</param>
 /// <param name="More">Whether something was left out because of the budget, which is the size limit of the answer.</param>
@@ -12,21 +11,21 @@ namespace Scuttlegen.Wire;
 /// </param>
 internal sealed record ReplyMessage(uint Request, bool More, BatchSection[] Sections)
 {
-    private const int Fields = 3;
+    private const int Fields = 4;
 
     /// <summary>The fork proofs. The receiver applies them before the sections.</summary>
     public byte[][] Proofs { get; init; } = [];
 
-    /// <summary>How many updates were left out because of the budget; 0 if none, or if the peer does not say.</summary>
+    /// <summary>How many updates were left out because of the budget; 0 if none.</summary>
     public ulong Missing { get; init; }
 
     public static ReplyMessage Read(ref CborReader reader)
     {
         var optionalFields = reader.ReadMessageHeader(Fields);
         var (request, hasMore, sections) = (reader.ReadUInt32(), reader.ReadBoolean(), BatchSection.ReadAll(ref reader));
-        var proofs = optionalFields > 0 ? ProofMessage.ReadList(ref reader) : [];
-        var missing = optionalFields > 1 ? reader.ReadUInt64() : 0;
-        reader.SkipValues(Math.Max(0, optionalFields - 2));
+        var proofs = ProofMessage.ReadList(ref reader);
+        var missing = optionalFields > 0 ? reader.ReadUInt64() : 0;
+        reader.SkipValues(Math.Max(0, optionalFields - 1));
         return new ReplyMessage(request, hasMore, sections) { Proofs = proofs, Missing = missing };
     }
 
@@ -45,7 +44,7 @@ internal sealed record ReplyMessage(uint Request, bool More, BatchSection[] Sect
         using var buffer = new GrowingBuffer();
         var writer = new CborWriter(buffer);
         Frame.WriteHead(ref writer, store, sender, MessageType.Reply);
-        writer.WriteArrayHeader(missing > 0 ? Fields + 2 : Fields + 1);
+        writer.WriteArrayHeader(missing > 0 ? Fields + 1 : Fields);
         writer.WriteUInt32(request);
         writer.WriteBoolean(more);
         writer.WriteArrayHeader(sections.Count + branches.Count);

@@ -43,16 +43,13 @@ internal sealed class Member(Source source)
     /// <summary>Whether the member keeps the updates that a cut covers.</summary>
     public bool KeepsHistory { get; set; }
 
-    /// <summary>
-    /// How many heartbeat intervals pass between two heartbeats of the member; <see langword="null"/> if its version of Scuttlegen is too
-    /// old to say that. Such a member sends a heartbeat in every interval, and expects that of others.
-    /// </summary>
-    public uint? Intervals { get; set; }
+    /// <summary>How many heartbeat intervals pass between two heartbeats of the member.</summary>
+    public uint Intervals { get; set; }
 
     /// <summary>
     /// If the member is a host of rooms: in how many intervals it needs one heartbeat of this peer, and in which session it has said so.
     /// </summary>
-    public (int Intervals, ulong? Session)? Asks { get; set; }
+    public (int Intervals, ulong Session)? Asks { get; set; }
 
     /// <summary>
     /// The hashes of the member's digest and of this peer's digest, noted when the member last sent a pull that showed something that this

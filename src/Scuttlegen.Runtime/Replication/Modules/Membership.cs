@@ -10,11 +10,6 @@ internal sealed class Membership(GossipOptions options, Random random)
     // In rooms with more than ten peers, each peer sends heartbeats less often, so that all together send about this many per interval.
     private const int HeartbeatsPerInterval = 5;
 
-    // While a peer of Scuttlegen 0.1.0 is a member, this peer sends a heartbeat at least once in this many intervals, on average. Such a
-    // peer removes members that were silent for five intervals, so this leaves time to spare if a heartbeat is lost. Its heartbeats name no
-    // number of intervals, so its Member.Intervals is null.
-    private const int MostIntervalsBesideOlderPeers = 2;
-
     // Heartbeats and routine pulls of idle devices would be most of the work of a host.
     private const int MostAskedIntervals = 10;
 
@@ -32,22 +27,13 @@ internal sealed class Membership(GossipOptions options, Random random)
     /// value grows with the number of members, so that the total rate of heartbeats does not grow. RTCP scales its reports in the same way
     /// (RFC 3550, section 6.2).
     /// </summary>
-    public int IntervalsPerHeartbeat
-    {
-        get
-        {
-            var intervals = Math.Max(1, _members.Count / HeartbeatsPerInterval);
-            return intervals > MostIntervalsBesideOlderPeers && _members.Values.Any(static member => member.Intervals is null)
-                ? MostIntervalsBesideOlderPeers
-                : intervals;
-        }
-    }
+    public int IntervalsPerHeartbeat => Math.Max(1, _members.Count / HeartbeatsPerInterval);
 
     /// <summary>What a host asks of its devices, and the most that a device grants: one heartbeat in so many intervals.</summary>
     public int IntervalsToAsk => Math.Min(MostAskedIntervals, MostIntervals);
 
     /// <summary>What the only member asks for; <see langword="null"/> if it asks for nothing, or if there are other members.</summary>
-    public (int Intervals, ulong? Session)? Asked => _members.Count == 1 ? _members.Values.First().Asks : null;
+    public (int Intervals, ulong Session)? Asked => _members.Count == 1 ? _members.Values.First().Asks : null;
 
     // A member can name any number of intervals. Limit it to the number for a full room, so that a silent member is not remembered for
     // longer than in such a room.
@@ -96,7 +82,7 @@ internal sealed class Membership(GossipOptions options, Random random)
         return expired;
 
         TimeSpan TimeoutOf(Member member) =>
-            options.PeerTimeout * Math.Max(member.MostOwnIntervals, Math.Min(member.Intervals ?? 1, MostIntervals));
+            options.PeerTimeout * Math.Max(member.MostOwnIntervals, Math.Min(member.Intervals, MostIntervals));
     }
 
     /// <summary>

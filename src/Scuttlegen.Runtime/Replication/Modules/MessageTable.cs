@@ -115,6 +115,8 @@ internal sealed class MessageTable(ModuleContext context, PeerQuotas quotas)
         var type = reader.ReadUInt32();
         var isKnown = _handlers.TryGetValue(type, out var handler);
         if (from == context.Self && !handler.AlsoFromSelf) return [];
+        if (type == MessageType.Heartbeat && HeartbeatMessage.IsTooShort(reader))
+            return Refuse(arrival, Refusal.UnknownVersion, "its version of Scuttlegen is too old to sync with this one; upgrade it");
         if (isKnown) return handler.Handle(ref reader, unknownFields, arrival);
 
         // An unknown type with an odd number is critical, so report it. One with an even number is ignored.

@@ -8,7 +8,7 @@ namespace Scuttlegen.Sync;
 /// proof passes questions on, so that peers behind it get the authority's answer too.
 /// </summary>
 /// <remarks>
-/// Keepers, archives and releases before 0.5.0 do not answer. They are <em>plain</em> peers here: having all that they have is the proof.
+/// Keepers and archives do not answer. They are <em>plain</em> peers here: having all that they have is the proof.
 /// </remarks>
 internal sealed class AuthorityProof<TState> : Module
 {
@@ -21,7 +21,7 @@ internal sealed class AuthorityProof<TState> : Module
     private readonly ulong _firstId;
 
     // The members that were heard since the transport connected.
-    private readonly Dictionary<Source, (AuthorityLink Link, ulong? Session)> _peers = [];
+    private readonly Dictionary<Source, (AuthorityLink Link, ulong Session)> _peers = [];
 
     // The last question of each member, with the own question that has to be answered first.
     private readonly Dictionary<Source, (ulong Id, uint Needs)> _askers = [];

@@ -10,7 +10,7 @@ internal sealed class ReasonClient<TState> : Module
     // Twice the updates of a round.
     private const int MostReceived = 8192;
 
-    // An authority of 0.3.0 never answers. So callers wait only for a while, and later requests are rare.
+    // The answer may never come. So callers wait only for a while, and later requests are rare.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ShortPause = TimeSpan.FromSeconds(1), LongPause = TimeSpan.FromMinutes(1);
 

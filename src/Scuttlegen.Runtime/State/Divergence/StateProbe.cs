@@ -55,7 +55,7 @@ internal sealed record StateProbe(ulong Basis, int Updates, StatePlace[] Places,
     private const int OutcomeFields = 3;
     private const int ChangeItems = 4;
 
-    /// <summary>The sender's version of .NET and its platform. On the wire it is a fifth field, which older releases lack.</summary>
+    /// <summary>The sender's version of .NET and its platform. On the wire it is an optional fifth field.</summary>
     public string? Runtime { get; init; }
 
     public static StateProbe Read(ReadOnlySpan<byte> bytes)
