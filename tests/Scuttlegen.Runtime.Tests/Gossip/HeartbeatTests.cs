@@ -45,7 +45,10 @@ public class HeartbeatTests
     {
         var sender = Lab.SourceOf(7);
         var whole = new HeartbeatMessage(1, default, null, null, Session: 1).ToFrame(Lab.Store, sender);
-        var head = FrameHead.TryRead(whole)!.Value.Length;
+        var reader = new CborReader(whole);
+        reader.ReadArrayHeader();
+        reader.SkipValues(4);
+        var head = reader.Position;
 
         // One field less in the array, and without the last byte, which holds the intervals.
         _replica.Receive([.. whole[..head], (byte)(whole[head] - 1), .. whole[(head + 1)..^1]], TimeSpan.Zero);
@@ -60,9 +63,9 @@ public class HeartbeatTests
     public void A_member_is_present_for_as_long_as_it_has_said()
     {
         Hear(1, intervals: 10);
-        CountHeartbeats(50, 0, null);
+        CountHeartbeats(50, 0, intervals: 1);
         Assert.Equal(1, _replica.Members.Count);
-        CountHeartbeats(2, 0, null);
+        CountHeartbeats(2, 0, intervals: 1);
         Assert.Equal(0, _replica.Members.Count);
     }
 
@@ -70,7 +73,7 @@ public class HeartbeatTests
     public void Nobody_can_claim_to_be_present_for_ever()
     {
         Hear(1, uint.MaxValue);
-        CountHeartbeats(2 + (5 * 4096 / 5), 0, null);
+        CountHeartbeats(2 + (5 * 4096 / 5), 0, intervals: 1);
         Assert.Equal(0, _replica.Members.Count);
     }
 

@@ -199,6 +199,7 @@ public class PullTests
 
         Turn(_a, AfterJitter / 2);
         _b.MaxFrameBytes = 4096;
+        _b.MaxSourcesWithoutComparison = int.MaxValue;
         _b.Receive(Heartbeat(_a, digestHash: 42), AfterJitter / 2);
         Turn(_b, AfterJitter);
         var pulls = 0;
