@@ -48,7 +48,7 @@ public sealed class RoomLifeTests : HostWithClock
         await DeployAsync();
         await AcceptAsync(new Found("rust"));
         await Host.Rooms.CloseAsync(Room);
-        await Host.Parts.Database.UseAsync(static sql => RestoreList.NoteRestoredAsync(sql, hasTable: true));
+        await Host.Parts.Database.UseAsync(static sql => RestoreList.NoteRestoredAsync(sql));
         hasKey = false;
         await Host.ResumeAsync(Soon);
 
