@@ -44,10 +44,15 @@ internal sealed class HostDisk : IDisposable
     {
         var copy = new HostDisk();
         _tables.BackupDatabase(copy._tables);
-        await RestoreList.NoteRestoredAsync(copy._tables, hasTable: true);
+        await RestoreList.NoteRestoredAsync(copy._tables);
         foreach (var room in _logs.Keys) copy._logs[room] = new(LogOf(room) with { IsCopy = true });
         return copy;
     }
+
+    /// <summary>Hides the table <c>decided_kind</c> behind an empty one, or shows it again. Backups hold the real one.</summary>
+    public Task HideDecidedKindsAsync(bool hides) => _tables.ExecuteAsync(hides
+        ? "CREATE TEMP TABLE IF NOT EXISTS decided_kind AS SELECT * FROM main.decided_kind LIMIT 0"
+        : "DROP TABLE IF EXISTS temp.decided_kind");
 
     public void Dispose() => _tables.Dispose();
 

@@ -33,7 +33,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         WithHandlers,
         WithoutHandlers,
 
-        /// <summary>Like a host of 0.4.0, it does not know which actions need a decision.</summary>
+        /// <summary>Leaves the data that a host of 0.4.0 has left, which did not know which actions need a decision.</summary>
         LastRelease,
     }
 
@@ -295,7 +295,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
             })
             .Settings;
         var database = present.OpenIn(process);
-        if (build == Build.LastRelease) database.MissingReleases.Add(HostTables.DecidedKind.Release);
+        await present.HideDecidedKindsAsync(build == Build.LastRelease);
         settings.OpenDatabase = _ => Task.FromResult(database);
         settings.MaxLoadedBytes = world.Random.Next(1, 9000);
         settings.Duties.Mirrors.Add(new Mirror<Desk, int, Level>(static desk => desk.Levels, (_, _, _) => _ledger.ReadAsync(process)));
