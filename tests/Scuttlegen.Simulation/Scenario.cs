@@ -89,6 +89,9 @@ internal sealed class Scenario : IScenario
             var identity = new byte[PeerId.Size];
             _world.Random.NextBytes(identity);
             AddPeer(new SimulatedDisk(new Source(new PeerId(identity), (ulong)i)), _world.Chance(0.5) ? oldVersion : _newVersion);
+
+            // The seeds of the tests need this draw to tell the same stories.
+            if (!_withCopies && _keys is null) _ = _world.Chance(0.15);
         }
 
         _world.See($"the topology {_network.Topology}");
