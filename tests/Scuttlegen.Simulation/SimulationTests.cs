@@ -44,7 +44,7 @@ public class SimulationTests
     public void Peers_that_unload_agree_with_one_that_does_not(int extras)
     {
         var seen = new HashSet<string>();
-        var seeds = QuickRun.Shorten(30);
+        var seeds = QuickRun.IsOn ? 8 : 30;
         Assert.Empty(Runs.RunAll(first: 0, seeds, Extras.Unloading | (Extras)extras, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)));
         Assert.Contains("updates unloaded", seen);
         if (QuickRun.IsOn) return;

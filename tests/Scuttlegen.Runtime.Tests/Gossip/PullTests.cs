@@ -28,7 +28,10 @@ public class PullTests
     {
         var id = new byte[PeerId.Size];
         id[0] = number;
-        var replica = new Replica<Ledger>(new LedgerTable(), Store, new Source(new PeerId(id), 0), Quiet, new Random(number));
+        var replica = new Replica<Ledger>(new LedgerTable(), Store, new Source(new PeerId(id), 0), Quiet, new Random(number))
+        {
+            MaxSourcesWithoutComparison = int.MaxValue,
+        };
 
         // The first tick sends the first heartbeat, and plans the first pull, which comes to nothing because no peer is present.
         replica.Tick(TimeSpan.Zero);
@@ -199,7 +202,6 @@ public class PullTests
 
         Turn(_a, AfterJitter / 2);
         _b.MaxFrameBytes = 4096;
-        _b.MaxSourcesWithoutComparison = int.MaxValue;
         _b.Receive(Heartbeat(_a, digestHash: 42), AfterJitter / 2);
         Turn(_b, AfterJitter);
         var pulls = 0;
