@@ -39,11 +39,11 @@ public sealed class Corpus(ITestOutputHelper output)
     private static readonly string[] Verbs =
     [
         "add", "allocate", "bound", "break", "call", "carry", "check", "clear", "compare", "compress", "compute", "correct", "decide", "declare", "delete", "divide", "do", "draw",
-        "evaluate", "fill", "format", "hash", "keep", "leave", "let", "log", "make", "mark", "measure", "name", "normalize", "pass", "put", "read", "remove", "return", "serialize",
+        "evaluate", "fill", "format", "give", "hash", "keep", "leave", "let", "log", "make", "mark", "measure", "name", "normalize", "pass", "put", "read", "remove", "return", "serialize",
         "sort", "store", "take", "throw", "use", "wrap", "write",
     ];
 
-    /// <summary>After the last semicolon, a message says what to do.</summary>
+    /// <summary>After the last semicolon, a message says what to do. Only a note on old logs may follow.</summary>
     [Fact, Slow]
     public async Task Every_message_ends_with_a_way_out()
     {
@@ -52,7 +52,7 @@ public sealed class Corpus(ITestOutputHelper output)
         {
             foreach (var found in await FindAllAsync(file, Read(file)))
             {
-                var way = found.GetMessage(null).Split("; ")[^1];
+                var way = found.GetMessage(null).Split("; ").Last(static part => !part.Contains("old logs", StringComparison.Ordinal));
                 // SCUT5001 tells why a proof fails. What to do depends on what is meant.
                 if (found.Id != RuleIds.CommutesUnproven && !Verbs.Contains(way.Split(' ', ',')[0]))
                     mute.Add($"{found.Id}: {way}");

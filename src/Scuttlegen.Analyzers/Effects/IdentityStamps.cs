@@ -21,7 +21,6 @@ internal static class IdentityStamps
         {
             Inside = effect.Inside,
             CauseInLibrary = effect.CauseInLibrary,
-            IsImplicit = true,
         };
         return [draw];
 

@@ -6,8 +6,8 @@ using Scuttlegen.Analyzers.Flow;
 namespace Scuttlegen.Analyzers.Effects;
 
 /// <summary>
-/// Corrects the findings on changed arguments by the code of libraries. Released rules go by signatures, and must not report more than
-/// they did. So a second analysis reads the code: it withdraws findings, and reports further ones under new ids.
+/// Corrects the findings on changed arguments by the code of libraries. The first analysis goes by signatures, which is quick. Where an
+/// entry point may change its arguments through a library, a second one reads that code: it withdraws findings, and adds others.
 /// </summary>
 internal sealed class LibraryChanges(Summaries bySignature, Summaries byCode, FlowContext context, Suppressions suppressions)
 {
@@ -31,7 +31,7 @@ internal sealed class LibraryChanges(Summaries bySignature, Summaries byCode, Fl
             : found.Effect.IsOnlyChange && !changesStatic);
         var added = changes.GroupBy(static change => change.Site, static (_, same) => same.OrderBy(static one => one.Trace).First())
             .Where(change => !kept.Any(found => Covers(found, change)))
-            .Select(WithNewId)
+            .Select(AsChangeInLibrary)
             .Where(change => !suppressions.Cover(change.Effect, change.Use, cancellation));
         return kept.AddRange(added);
     }
@@ -56,7 +56,7 @@ internal sealed class LibraryChanges(Summaries bySignature, Summaries byCode, Fl
     private static bool Covers(Finding found, Finding change) => found.Site == change.Site
         && (IsChange(found) || (change.Trace.IsDoubtful && found.Effect.Category == EffectCategory.UnverifiedCall));
 
-    private static Finding WithNewId(Finding change)
+    private static Finding AsChangeInLibrary(Finding change)
     {
         var category = change.Trace.IsDoubtful ? EffectCategory.UnreadMutation : EffectCategory.LibraryMutation;
         var trace = change.Trace.As(category, change.Effect.Name).Doubted(isDoubtful: false).ArisingAt(change.Site);

@@ -27,7 +27,7 @@ internal sealed class Suppressions(Compilation compilation)
 
     /// <summary>Whether the rule about an effect is suppressed at a place.</summary>
     public bool Cover(Effect effect, SyntaxNode site, CancellationToken cancellation) =>
-        Cover(effect.IsImplicit ? DeterminismDescriptors.ImplicitEffect : EffectAnalyzer.RuleOf(effect.Category), site, cancellation);
+        Cover(EffectAnalyzer.RuleOf(effect.Category), site, cancellation);
 
     private bool Cover(DiagnosticDescriptor rule, SyntaxNode site, CancellationToken cancellation)
     {

@@ -53,9 +53,6 @@ internal sealed class LibraryTypes(GeneratedCalls generated, Bodies bodies, Canc
         from effect in generated.EffectsAround(type, cancellation)
         where IsReported(effect, type)
         let advised = new Effect(effect.Category, effect.Api, effect.Group, Advice, effect.Sink, effect.Name, effect.IsDoubtful)
-        {
-            IsImplicit = effect.IsImplicit,
-        }
         select new Finding(place.GetSyntax(cancellation), new Trace(member, advised), $"{member.Name} → {effect.Path}");
 
     private IEnumerable<ITypeSymbol> LibraryTypesIn(ITypeSymbol held) => HeldTypes.DepthFirst(held, PartsOf)

@@ -214,21 +214,9 @@ internal static class DeterminismDescriptors
         "Reducer gives another result on another .NET runtime",
         "{0} uses '{1}' ({2}), whose result depends on the .NET runtime; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: ".NET 11 rounds and converts some numbers differently from .NET 10. Peers on different versions diverge, and an old "
             + "log gives another state after an upgrade.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.RuntimeVersion));
-
-    /// <summary>Each finding gets the message of the rule on its category.</summary>
-    public static readonly DiagnosticDescriptor ImplicitEffect = new(
-        RuleIds.ImplicitEffect,
-        "Reducer implicitly depends on an order or a random value",
-        "{0} uses '{1}' ({2}), whose result differs from peer to peer; {3}",
-        RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
-        isEnabledByDefault: true,
-        description: "Some calls compare text by the machine's culture, run a selector in the order of a hash set, or draw a random value, "
-            + "although their names do not say so. Peers then get different results.",
-        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.ImplicitEffect));
 }

@@ -71,24 +71,4 @@ internal static class PurityDescriptors
         description: "The analysis of an entry point has a budget of steps. Past it, a quicker analysis still finds clocks, random values "
             + "and other calls, but follows objects through fewer members.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.UnfinishedAnalysis));
-
-    public static readonly DiagnosticDescriptor LibraryMutation = new(
-        RuleIds.LibraryMutation,
-        "Reducer changes its state or action through another project",
-        InputMutated.MessageFormat,
-        RuleDescriptor.Purity,
-        DiagnosticSeverity.Warning,
-        isEnabledByDefault: true,
-        description: "The code of another project or a package changes an object of the state or the action, or shares it with a copy.",
-        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.LibraryMutation));
-
-    public static readonly DiagnosticDescriptor UnreadMutation = new(
-        RuleIds.UnreadMutation,
-        "Code of another project may change the state or action",
-        "{0} passes its arguments to '{1}' ({2}), and the analyzers cannot tell whether that changes them; {3}",
-        RuleDescriptor.Purity,
-        DiagnosticSeverity.Info,
-        isEnabledByDefault: true,
-        description: "An object of the state or the action reaches code that the analyzers cannot follow.",
-        helpLinkUri: RuleDescriptor.HelpLink(RuleIds.UnreadMutation));
 }

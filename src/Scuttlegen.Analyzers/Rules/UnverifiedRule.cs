@@ -18,6 +18,12 @@ internal sealed class UnverifiedRule() : EffectRule(
             + "and changes nothing, say so.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.UnverifiedCall));
 
+    /// <summary>The message for code of a library in which the analyzers lose track of an object of the state or the action.</summary>
+    public static readonly DiagnosticDescriptor OfArguments = Variant(
+        Descriptor,
+        static _ => "{0} passes its arguments to '{1}' ({2}), and the analyzers cannot tell whether that changes them; {3}",
+        DiagnosticSeverity.Info);
+
     private static readonly DiagnosticDescriptor OfSyntax = Variant(
         Descriptor,
         static _ => "{0} uses '{1}' ({2}) with syntax that is newer than the analyzers, so they cannot check it; {3}",

@@ -3,7 +3,6 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Analyzers;
-using Scuttlegen.Analyzers.Rules;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -13,12 +12,9 @@ namespace Scuttlegen.CodeFixes;
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(CultureFix))]
 [Shared]
-public sealed class CultureFix() : SinkFix(RuleIds.CultureSensitive, RuleIds.ImplicitEffect, RuleIds.NewFinding)
+public sealed class CultureFix() : SinkFix(RuleIds.CultureSensitive)
 {
     private const string Key = "Scuttlegen.UseInvariantCulture";
-
-    private protected override bool Concerns(Diagnostic diagnostic) =>
-        !EffectRule.ExtendsOtherThan(RuleIds.CultureSensitive, diagnostic);
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {

@@ -4,7 +4,6 @@ using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Analyzers;
-using Scuttlegen.Analyzers.Rules;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -14,16 +13,13 @@ namespace Scuttlegen.CodeFixes;
 /// </summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(OrderFix))]
 [Shared]
-public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration, RuleIds.ImplicitEffect)
+public sealed class OrderFix() : SinkFix(RuleIds.UnorderedEnumeration)
 {
     /// <summary>Sorts where it is enumerated.</summary>
     internal const string OrderKey = "Scuttlegen.OrderFirst";
 
     /// <summary>Changes the declaration.</summary>
     internal const string SortedKey = "Scuttlegen.MakeSorted";
-
-    private protected override bool Concerns(Diagnostic diagnostic) =>
-        !EffectRule.ExtendsOtherThan(RuleIds.UnorderedEnumeration, diagnostic);
 
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {

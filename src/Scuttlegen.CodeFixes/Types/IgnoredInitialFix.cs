@@ -10,7 +10,7 @@ namespace Scuttlegen.CodeFixes;
 /// <summary>Turns an ignored first value into the <c>Initial</c> with which the store begins.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(IgnoredInitialFix))]
 [Shared]
-public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial, RuleIds.NewFinding)
+public sealed class IgnoredInitialFix() : SinkFix(RuleIds.IgnoredInitial)
 {
     private const string Title = "Begin with this value " + ReplayNote.OfInitial;
 

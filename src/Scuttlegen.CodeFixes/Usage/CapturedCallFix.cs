@@ -8,14 +8,14 @@ using Scuttlegen.Analyzers.Usage;
 
 namespace Scuttlegen.CodeFixes;
 
-/// <summary>Turns the call of an extension method into a static call, of the application's method or of Scuttlegen's.</summary>
+/// <summary>Turns a call into the static call of an extension method, of the application's or of Scuttlegen's.</summary>
 [ExportCodeFixProvider(LanguageNames.CSharp, Name = nameof(CapturedCallFix))]
 [Shared]
 public sealed class CapturedCallFix() : SinkFix(RuleIds.CapturedCall)
 {
     private protected override IEnumerable<Offer> OffersFor(SyntaxNode sink, SemanticModel model, CancellationToken cancellation)
     {
-        if (sink is not SimpleNameSyntax name || ImportedCall.Of(name, model, cancellation) is not { } call)
+        if (sink is not SimpleNameSyntax name || CapturedCall.Of(name, model, cancellation) is not { } call)
             yield break;
         if (call.FindReceiver() is not { Parent: MemberAccessExpressionSyntax access } || HasCommentAtDot(access))
             yield break;
@@ -25,17 +25,17 @@ public sealed class CapturedCallFix() : SinkFix(RuleIds.CapturedCall)
         if (use is null)
             yield break;
 
-        var rivals = call.FindRivals(cancellation);
-        foreach (var rival in rivals)
-            yield return OfferOf(rival, rivals.Length == 1 ? ", as below check level 0.8" : "");
-        yield return OfferOf(call.Member, ", as now");
+        foreach (var rival in call.FindRivals(cancellation))
+            yield return OfferOf(rival, "");
+        if (!call.IsInstanceMember)
+            yield return OfferOf(call.Member, ", as now");
 
         // Only a person knows with which of the methods the stored updates were meant to replay.
         Offer OfferOf(ISymbol member, string remark)
         {
-            var owner = ImportedCall.ClassOf(member);
+            var owner = CapturedCall.ClassOf(member);
             var method = $"{owner.ToMinimalDisplayString(model, name.SpanStart)}.{call.StaticName}";
-            var edit = NodeEdit.Of(use, old => ToStaticCall(old, method, ImportedCall.TakesReference(member)));
+            var edit = NodeEdit.Of(use, old => ToStaticCall(old, method, CapturedCall.TakesReference(member)));
             return new($"Call '{method}'{remark}", $"Scuttlegen.Call {owner.ToDisplayString()}", FixKind.NeedsChoice, [edit])
             {
                 MustCompile = [member.Name],

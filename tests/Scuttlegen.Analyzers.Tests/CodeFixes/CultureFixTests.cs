@@ -84,10 +84,10 @@ public sealed class CultureFixTests
     [InlineData("{|SCUT1006:new[] { \"a\" }.OrderBy(name => name.Length).ThenByDescending(name => name)|}.First()", "new[] { \"a\" }.OrderBy(name => name.Length).ThenByDescending(name => name, StringComparer.Ordinal).First()")]
     [InlineData("{|SCUT1006:new[] { \"a\" }.Order()|}.First()", "new[] { \"a\" }.Order(StringComparer.Ordinal).First()")]
     [InlineData(
-        "action.Text[{|SCUT1021:ImmutableArray.Create(\"a\").BinarySearch(\"a\")|}..]",
+        "action.Text[{|SCUT1006:ImmutableArray.Create(\"a\").BinarySearch(\"a\")|}..]",
         "action.Text[ImmutableArray.Create(\"a\").BinarySearch(\"a\", StringComparer.Ordinal)..]")]
     [InlineData("{|SCUT1006:new List<string> { \"a\" }.Max()|}!", "new List<string> { \"a\" }.Max(StringComparer.Ordinal)!")]
-    [InlineData("{|SCUT0050:new[] { \"a\" }.Max()|}!", "new[] { \"a\" }.Max(StringComparer.Ordinal)!")]
+    [InlineData("{|SCUT1006:new[] { \"a\" }.Max()|}!", "new[] { \"a\" }.Max(StringComparer.Ordinal)!")]
     [InlineData("{|SCUT1006:new SortedSet<string>()|}.First()", "new SortedSet<string>(StringComparer.Ordinal).First()")]
     [InlineData("{|SCUT1006:new SortedSet<string> { \"a\" }|}.First()", "new SortedSet<string>(StringComparer.Ordinal) { \"a\" }.First()")]
     [InlineData("{|SCUT1006:new SortedDictionary<string, int>()|}.First().Key", "new SortedDictionary<string, int>(StringComparer.Ordinal).First().Key")]

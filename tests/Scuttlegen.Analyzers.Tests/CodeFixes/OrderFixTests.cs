@@ -38,7 +38,7 @@ public sealed class OrderFixTests
     [InlineData("var all = {|SCUT1008:action.Tags.ToImmutableArray()|};\n        last = all[0].Length;", "var all = action.Tags.Order(StringComparer.Ordinal).ToImmutableArray();\n        last = all[0].Length;")]
     [InlineData("var all = {|SCUT1008:(action.Numbers ?? []).ToList()|};\n        last = all[0];", "var all = (action.Numbers ?? []).Order().ToList();\n        last = all[0];")]
     [InlineData("var first = {|SCUT1008:action.Numbers.Concat(action.Numbers).First()|};", "var first = action.Numbers.Order().Concat(action.Numbers.Order()).First();")]
-    [InlineData("_ = {|SCUT1021:action.Numbers.ToDictionary(n => last++)|};", "_ = action.Numbers.Order().ToDictionary(n => last++);")]
+    [InlineData("_ = {|SCUT1008:action.Numbers.ToDictionary(n => last++)|};", "_ = action.Numbers.Order().ToDictionary(n => last++);")]
     public Task Sorted_where_it_is_enumerated(string before, string after) => Fixing.BecomesAsync(
         new OrderFix(), Head + Body(before), Head + Body(after), OrderFix.OrderKey);
 

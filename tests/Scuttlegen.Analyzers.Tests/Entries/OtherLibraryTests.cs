@@ -161,12 +161,16 @@ public sealed class OtherLibraryTests
             "Apply method 'Order.Apply(Paid)', like 'Order.Apply(Placed)',", found.GetMessage(null), StringComparison.Ordinal);
     }
 
-#if OLDEST_ROSLYN
+    /// <summary>Fails when a newer compiler has further kinds of nodes. A kind becomes known only once the analyzers handle it.</summary>
     [Fact]
-    public void All_syntax_of_the_oldest_compiler_is_known_and_no_other() => Assert.All(
-        Enumerable.Range((int)SyntaxKind.IdentifierName, 1000),
-        static kind => Assert.Equal(Enum.IsDefined((SyntaxKind)kind), KnownSyntax.Contains(kind)));
-#endif
+    public void Only_the_syntax_after_CSharp_14_is_unknown()
+    {
+        var kinds = Enumerable.Range((int)SyntaxKind.IdentifierName, 1000).ToLookup(KnownSyntax.Contains, static kind => (SyntaxKind)kind);
+        Assert.All(kinds[true], static kind => Assert.True(Enum.IsDefined(kind)));
+        Assert.Equal(
+            ["UnionDeclaration", "UnsafeExpression", "WithElement"],
+            kinds[false].Where(Enum.IsDefined).Select(static kind => kind.ToString()).Order(StringComparer.Ordinal));
+    }
 
     [Fact]
     public async Task Beside_the_runtime_they_are_checked_only_with_the_package()
@@ -274,9 +278,7 @@ public sealed class OtherLibraryTests
             """;
         using var folder = new LibraryFolder();
         var program = Compile(source, [.. SdkReferences.All, folder.Add(LibraryFolder.Library("Grains", library))]);
-        var found = await Analysis.BuildAsync(Presets.Apply("Strict", program));
-        Analysis.AssertMarked(source, found);
-        Assert.All(found, static one => Assert.Equal(DiagnosticSeverity.Warning, one.Severity));
+        Analysis.AssertMarked(source, await Analysis.BuildAsync(program));
     }
 
     [Theory]

@@ -91,28 +91,28 @@ public sealed class LibraryChangeTests
     private const string Calls = """
         s.Hero.Check();
         s.Hero.Earn(); // SCUT2002
-        s.Hero.Mark(); // SCUT2010
-        s.Hero.Draw(); // SCUT2010
-        s.Hero.Tax(); // SCUT2010
-        Hero.Rob(s.Hero); // SCUT2010
+        s.Hero.Mark(); // SCUT2002
+        s.Hero.Draw(); // SCUT2002
+        s.Hero.Tax(); // SCUT2002
+        Hero.Rob(s.Hero); // SCUT2002
         s.Hero.Pay(new Purse());
-        new Hero().Pay(s.Hero.Purse); // SCUT2010
-        new Hero(s.Hero.Purse).Earn(); // SCUT2010
+        new Hero().Pay(s.Hero.Purse); // SCUT2002
+        new Hero(s.Hero.Purse).Earn(); // SCUT2002
         new Hero(s.Hero.Purse.Copy()).Earn();
-        new Hero { Purse = s.Hero.Purse }.Earn(); // SCUT2010
+        new Hero { Purse = s.Hero.Purse }.Earn(); // SCUT2002
         new Hero(s.Cards).Draw();
-        s.Hero.Purse.Coins++; // SCUT2010
-        s.Hero.ToSelf().Earn(); // SCUT2010
-        s.Hero.Clone().Earn(); // SCUT2010
+        s.Hero.Purse.Coins++; // SCUT2002
+        s.Hero.ToSelf().Earn(); // SCUT2002
+        s.Hero.Clone().Earn(); // SCUT2002
         s.Hero.Clone().TryClose();
         var copy = s.Hero.Clone(); copy.Purse = new(); copy.Earn();
         s.Hero.Half().Mark();
-        s.Hero.Half().Tax(); // SCUT2010
+        s.Hero.Half().Tax(); // SCUT2002
         s.Hero.Deep().Earn();
         s.Hero.Deep().Tax();
-        s.Hero.Deep().Mark(); // SCUT2010
+        s.Hero.Deep().Mark(); // SCUT2002
         Copy(s.Hero).Earn(); static Hero Copy(Hero hero) => hero.Deep();
-        Mark(s.Hero); static int Mark(Hero hero) => hero.Mark(); // SCUT2010
+        Mark(s.Hero); static int Mark(Hero hero) => hero.Mark(); // SCUT2002
         s.Hero.Visit(purse => _ = purse.Coins);
         s.Hero.Visit(purse => purse.Coins++); // SCUT2002
         s.Hero.TryFind(out var found); found.Coins++; // SCUT2002
@@ -120,22 +120,22 @@ public sealed class LibraryChangeTests
         foreach (var one in s.Hero.Deep().All()) one.Coins++;
         foreach (var one in new Bag { s.Purse }) one.Coins++; // SCUT2002
         Deal(Build(s)); static void Deal(Party p) => p.Deal(); static Party Build(Desk d) => new([new Hero(d.Cards)]);
-        Deal(Build(s)); static void Deal(Party p) => p.Deal(); static Party Build(Desk d) => new([d.Hero]); // SCUT2010
+        Deal(Build(s)); static void Deal(Party p) => p.Deal(); static Party Build(Desk d) => new([d.Hero]); // SCUT2002
         var party = new Party([new Hero(s.Cards)]); var drawn = new List<Card>(); party.Drawn += drawn.Add; party.Deal();
-        ((Bank)s.Bank.Clone()).Charge(""); // SCUT2010
+        ((Bank)s.Bank.Clone()).Charge(""); // SCUT2002
         ((Bank)s.Bank.Clone()).Close();
-        s.Bank.Close(); // SCUT2010
+        s.Bank.Close(); // SCUT2002
         s.Bank.Deep().Charge("");
         s.Bank.Deep().Close();
-        var bank = s.Bank; bank += ""; // SCUT2010
-        s.Rule.Apply(s.Purse); // SCUT2010
+        var bank = s.Bank; bank += ""; // SCUT2002
+        s.Rule.Apply(s.Purse); // SCUT2002
         s.Hook.Fire(); // SCUT2002
         _ = s.Hero.Total;
         _ = s.Hero.Sum;
         s.Hero.Square(2);
-        s.Hero.Count(2); // SCUT2010
-        s.Hero.TryClose(); // SCUT2010
-        s.Hero.Claim(a.Text); // SCUT2010
+        s.Hero.Count(2); // SCUT2002
+        s.Hero.TryClose(); // SCUT2002
+        s.Hero.Claim(a.Text); // SCUT2002
         """;
 
     [Theory]
@@ -149,6 +149,25 @@ public sealed class LibraryChangeTests
         var program = Compile(source, isEditor ? library.ToMetadataReference() : folder.Add(library));
         var found = await (isEditor ? Analysis.RunAsync(program, analyzers: [new EffectAnalyzer()]) : Analysis.BuildAsync(program));
         Analysis.AssertMarked(source, [.. found.Where(static one => one.Severity > DiagnosticSeverity.Info)]);
+    }
+
+    [Fact]
+    public async Task A_call_that_cannot_be_followed_is_a_suggestion()
+    {
+        const string Scoring = """
+            public static class Scoring
+            {
+                private static readonly Func<IReadOnlyList<int>, int> Rule = cards => cards.Count;
+                public static int Of(IReadOnlyList<int> cards) => Rule(cards);
+            }
+            """;
+        var source = Programs.Reducer(
+            "=> new(Scoring.Of(state.Cards));", "public sealed record Hand(IReadOnlyList<int> Cards);", "Hand state, Bumped action");
+        using var folder = new LibraryFolder();
+        var found = Assert.Single(await Analysis.BuildAsync(Compile(source, folder.Add(LibraryFolder.Library("Domain", Scoring)))));
+
+        Assert.Equal((RuleIds.UnverifiedCall, DiagnosticSeverity.Info), (found.Id, found.Severity));
+        Assert.Contains("cannot tell whether that changes them", found.GetMessage(null), StringComparison.Ordinal);
     }
 
     [Fact]

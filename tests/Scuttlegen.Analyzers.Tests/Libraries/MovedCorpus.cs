@@ -60,5 +60,5 @@ public sealed class MovedCorpus(ITestOutputHelper output)
     private static async Task<string> ChangedLinesAsync(CSharpCompilation program) => string.Join(
         ' ',
         (await Analysis.RunAsync(program, analyzers: [new EffectAnalyzer()]))
-            .Where(static found => found.Id is RuleIds.InputMutated or RuleIds.LibraryMutation).Select(Analysis.LineOf).Distinct());
+            .Where(static found => found.Id == RuleIds.InputMutated).Select(Analysis.LineOf).Distinct());
 }

@@ -37,9 +37,6 @@ internal sealed partial class Application
         foreach (var (name, text) in files) Add(name, text);
     }
 
-    /// <summary>The build properties that the analyzers see.</summary>
-    public AnalyzerOptions? Settings { get; set; }
-
     private Project Project => _solution.GetProject(_id)!;
 
     public void Add(string name, string text) =>
@@ -90,7 +87,7 @@ internal sealed partial class Application
     public async Task<ImmutableArray<Diagnostic>> FindAsync()
     {
         var compilation = (await Project.GetCompilationAsync(Cancel))!;
-        var found = await compilation.WithAnalyzers(Analyzers, Settings).GetAnalyzerDiagnosticsAsync(Cancel);
+        var found = await compilation.WithAnalyzers(Analyzers).GetAnalyzerDiagnosticsAsync(Cancel);
         var all = compilation.GetDiagnostics(Cancel).Concat(found);
         return [.. all.Where(diagnostic => diagnostic.Severity > DiagnosticSeverity.Hidden && !diagnostic.IsSuppressed)];
     }
@@ -101,8 +98,7 @@ internal sealed partial class Application
     {
         var found = (await FindAsync()).Where(diagnostic => diagnostic.Id == rule).ToImmutableArray();
         if (found.IsEmpty) return 0;
-        var original = found[0].Properties.GetValueOrDefault(Scuttlegen.Analyzers.Rules.EffectRule.RuleProperty) ?? rule;
-        var fix = Fixes.Single(fix => fix.FixableDiagnosticIds.Contains(rule) && fix.FixableDiagnosticIds.Contains(original));
+        var fix = Fixes.Single(fix => fix.FixableDiagnosticIds.Contains(rule));
         var document = _solution.GetDocument(found[0].Location.SourceTree)!;
         var offers = new List<CodeAction>();
 

@@ -29,14 +29,14 @@ public sealed class FeatureValueTests
     [InlineData(Factory + """record Basket { public ImmutableList<string> Items { get; init; } = []; """
         + """private static Basket Make() => new() { Items = ["bread"] }; }""")]
     public Task A_value_that_the_generator_would_replace_is_reported_and_fixed(string types) =>
-        Create(types).AssertFixGivesAsync(RuleIds.NewFinding, "bread");
+        Create(types).AssertFixGivesAsync(RuleIds.IgnoredInitial, "bread");
 
     [Fact]
     public Task A_slice_is_reported_and_fixed() => Create(
         "record Pantry(Basket Basket) { public ImmutableList<string> Items => Basket.Items; }"
         + "record Basket(ImmutableList<string> Items) { public static Basket Empty => new([]); }"
         + Feature + """ => new(["bread"]); }""",
-        root: "Pantry").AssertFixGivesAsync(RuleIds.NewFinding, "bread");
+        root: "Pantry").AssertFixGivesAsync(RuleIds.IgnoredInitial, "bread");
 
     [Theory]
     [InlineData(Named + ";" + Feature + """ => new(["bread"], ""); }""")]
@@ -45,14 +45,14 @@ public sealed class FeatureValueTests
     public async Task The_fix_for_a_missing_initial_state_keeps_the_value(string types)
     {
         var application = Create(types);
-        Assert.DoesNotContain(await application.FindAsync(), static found => found.Id == RuleIds.NewFinding);
+        Assert.DoesNotContain(await application.FindAsync(), static found => found.Id == RuleIds.IgnoredInitial);
         await application.FixAllAsync("SCUT0009");
         await application.AssertCleanAsync();
         Assert.Equal("bread", await application.RunAsync());
     }
 
     [Theory]
-    [InlineData(Plain, "new([bread])", RuleIds.NewFinding)]
+    [InlineData(Plain, "new([bread])", RuleIds.IgnoredInitial)]
     [InlineData(Named + ";", """new([bread], "")""", "SCUT0009")]
     public async Task Code_that_cannot_be_moved_is_not_replaced_by_empty_values(string state, string value, string rule) =>
         Assert.Empty(await Create(state + Feature + $$"""{ var bread = "bread"; return {{value}}; } }""").OffersAsync(rule));
@@ -68,12 +68,13 @@ public sealed class FeatureValueTests
     public Task An_equal_value_or_a_chosen_one_is_not_reported(string types) => Create(types).AssertCleanAsync();
 
     [Fact]
-    public async Task The_message_names_the_feature_and_the_rule()
+    public async Task The_finding_is_a_warning_that_names_the_feature()
     {
         var all = await Create(Plain + Feature + """ => new(["bread"]); }""").FindAsync();
-        var message = Assert.Single(all, static found => found.Id == RuleIds.NewFinding).GetMessage(CultureInfo.InvariantCulture);
+        var finding = Assert.Single(all, static found => found.Id == RuleIds.IgnoredInitial);
+        var message = finding.GetMessage(CultureInfo.InvariantCulture);
         Assert.Contains("'BasketFeature.GetInitialState()', because only Fluxor calls it", message, StringComparison.Ordinal);
-        Assert.Contains(RuleIds.IgnoredInitial, message, StringComparison.Ordinal);
+        Assert.Equal(Microsoft.CodeAnalysis.DiagnosticSeverity.Warning, finding.Severity);
     }
 
     private static Application Create(string types, string root = "Basket")

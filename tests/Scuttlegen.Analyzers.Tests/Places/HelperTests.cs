@@ -55,11 +55,10 @@ public sealed class HelperTests
     [InlineData("{ return a.Words.Aggregate(s, Tag); Note Tag(Note n, string w) => n with { Tags = n.Tags.Add(w, c) }; }", "SCUT4015")]
     public async Task A_rule_knows_what_a_helper_is_given(string body, string id)
     {
-        var settings = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = "0.8" });
         var program = Programs.Compile(("App.cs", $"{Types} {body} }}"));
         Assert.Empty(Analysis.OfCompiledProgram(program.GetDiagnostics(TestContext.Current.CancellationToken)));
 
-        var found = await Analysis.RunAsync(program, settings, [new Analyzers.Rules.ReducerAnalyzer()]);
+        var found = await Analysis.RunAsync(program, analyzers: [new Analyzers.Rules.ReducerAnalyzer()]);
         Assert.Equal(id, string.Join(", ", found.Select(static one => one.Id)));
     }
 
@@ -74,7 +73,17 @@ public sealed class HelperTests
             }
             """);
         var source = Programs.Reducer("=> action.To(state);", "public interface IAct { Tally To(Tally t); }", "Tally state, IAct action");
-        await Analysis.ReportsAsync(source + string.Join('\n', actions), "4: SCUT0050 Apply → Act299.To → String.Trim");
+        await Analysis.ReportsAsync(source + string.Join('\n', actions), "4: SCUT4008 Apply → Act299.To → String.Trim");
+    }
+
+    [Fact]
+    public async Task Each_action_behind_an_interface_gets_its_own_finding()
+    {
+        var actions = "AB".Select(static name =>
+            $"[GossipAction] sealed record {name} : IAct {{ public Tally To(Tally t) {{ t.Text.Trim(); return t; }} }}");
+        var source = Programs.Reducer("=> action.To(state);", "public interface IAct { Tally To(Tally t); }", "Tally state, IAct action");
+        await Analysis.ReportsAsync(
+            source + string.Concat(actions), "4: SCUT4008 Apply → A.To → String.Trim", "4: SCUT4008 Apply → B.To → String.Trim");
     }
 
     [Theory]

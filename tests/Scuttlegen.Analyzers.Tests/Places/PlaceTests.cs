@@ -1,4 +1,3 @@
-using System.Globalization;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Scuttlegen.Analyzers.Entries;
@@ -12,7 +11,6 @@ namespace Scuttlegen.Analyzers.Tests.Places;
 /// <summary>Crosses each rule on reducers with each kind of place. A new rule fails here until it has a mistake in the table.</summary>
 public sealed class PlaceTests
 {
-    // The cases use only the API of 0.7.0, so that FindingsComparison can build them with each release.
     private const string Usings = "using System.Collections.Immutable; using Scuttlegen.Crdt;\n";
     private const string Typing = "return state with { Text = state.Text.Apply(action.Edit, Dot.From(context)) };";
     private const string Part = Usings + "[CrdtState] public sealed partial record Part(GCounter Count);";
@@ -47,7 +45,7 @@ public sealed class PlaceTests
     [MemberData(nameof(Places))]
     public async Task Each_rule_reports_its_mistake_once(string place)
     {
-        var found = await FindAsync(place, id => Mistakes[id], "0.8");
+        var found = await FindAsync(place, id => Mistakes[id]);
         var own = found.Where(static one => one.Id == one.Location.SourceTree!.FilePath).ToList();
         Assert.Equal(Rules(), own.Select(static one => one.Id).Distinct());
         Assert.Distinct(own.Select(static one => one.AdditionalLocations[0]));
@@ -55,29 +53,7 @@ public sealed class PlaceTests
 
     [Theory]
     [MemberData(nameof(Places))]
-    public async Task Right_code_is_not_reported(string place) => Assert.Empty(await FindAsync(place, RightCode, "0.8"));
-
-    [Theory]
-    [InlineData("a static helper", 0)]
-    [InlineData("an action behind an interface", 18)]
-    public async Task Below_the_check_level_a_finding_that_is_new_has_the_shared_id(string place, int added)
-    {
-        var found = await FindAsync(place, id => Mistakes[id], "0.7");
-        var shared = found.Where(static one => one.Id == RuleIds.NewFinding
-            && one.GetMessage(CultureInfo.InvariantCulture).EndsWith($"{one.Location.SourceTree!.FilePath})", StringComparison.Ordinal));
-        Assert.Equal(added, shared.Count(static one => one.Severity < DiagnosticSeverity.Error));
-        Assert.Equal(18 - added, found.Count(static one => one.Id == one.Location.SourceTree!.FilePath));
-    }
-
-    /// <summary>The files of one project with all cases of a place. Right code differs only by the kind of entry point and store.</summary>
-    internal static IEnumerable<(string Name, string Source)> CasesOf(string place)
-    {
-        yield return ("Part", Part);
-        foreach (var id in Rules())
-            yield return (id, Source(id, Place.All[place], Mistakes[id]));
-        foreach (var id in new[] { RuleIds.ActionIndex, RuleIds.GuardedEdit, RuleIds.GuardTrustsAction })
-            yield return ($"right for {id}", Source(id, Place.All[place], RightCode(id)).Replace($"In{id}", $"RightIn{id}"));
-    }
+    public async Task Right_code_is_not_reported(string place) => Assert.Empty(await FindAsync(place, RightCode));
 
     private static string RightCode(string id)
     {
@@ -97,7 +73,7 @@ public sealed class PlaceTests
         !ReducerAnalyzer.Rules.Single(rule => rule.SupportedDiagnostic.Id == id).Concerns(EntryKind.Reducer);
 
     /// <summary>Each rule has a file of its own, which is named after it.</summary>
-    private static async Task<IEnumerable<Diagnostic>> FindAsync(string place, Func<string, string> bodyOf, string level)
+    private static async Task<IEnumerable<Diagnostic>> FindAsync(string place, Func<string, string> bodyOf)
     {
         var cancel = TestContext.Current.CancellationToken;
         var part = Programs.Compile(("Part.cs", Part));
@@ -107,8 +83,7 @@ public sealed class PlaceTests
             CSharpSyntaxTree.ParseText(Source(id, Place.All[place], bodyOf(id)), Programs.ParseOptions, id, cancellationToken: cancel)));
 
         Assert.Empty(program.GetDiagnostics(cancel).Where(static one => one.Severity == DiagnosticSeverity.Error));
-        var settings = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = level });
-        return await Analysis.RunAsync(program, settings, [new ReducerAnalyzer()]);
+        return await Analysis.RunAsync(program, analyzers: [new ReducerAnalyzer()]);
     }
 
     private static string Source(string id, Place place, string body)

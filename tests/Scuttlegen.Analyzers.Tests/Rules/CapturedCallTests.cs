@@ -93,9 +93,9 @@ public sealed class CapturedCallTests
     }
 
     [Theory, AllCases]
-    [InlineData(Call, "Call 'Lists.Update', as below check level 0.8", "10,20,3")]
+    [InlineData(Call, "Call 'Lists.Update'", "10,20,3")]
     [InlineData(Call, "Call 'ImmutableExtensions.Update', as now", "10,2,3")]
-    [InlineData("list\n.Update( // first\nchange: n => -n, match: IsSmall)", "Call 'Lists.Update', as below check level 0.8", "-1,-2,3")]
+    [InlineData("list\n.Update( // first\nchange: n => -n, match: IsSmall)", "Call 'Lists.Update'", "-1,-2,3")]
     public async Task The_fix_names_the_method_that_a_person_chooses(string use, string title, string result)
     {
         var program = ProgramOf(use);

@@ -61,11 +61,10 @@ public sealed class CountedMemberTests
     }
 
     [Fact]
-    public async Task The_further_search_fails_no_build_at_an_older_level()
+    public async Task A_mistake_behind_many_helpers_is_found()
     {
         var helpers = Enumerable.Range(0, 150).ToList();
         var program = DeskWith($"{Counted}, NextNumber = Far.Sum()", "int Number", Escalate);
-        program.Settings = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = "0.8" });
         program.Add("Far.cs", $$"""
             using Scuttlegen.Crdt;
             static class Far
@@ -77,20 +76,18 @@ public sealed class CountedMemberTests
             """);
 
         var found = Analysis.OfCompiledProgram(await program.FindAsync()).ToList();
-        Assert.DoesNotContain(found, static one => one.Id == RuleIds.ReplicaIdMixedUp);
-        Assert.Contains(found, static one => one.Properties.GetValueOrDefault(EffectRule.RuleProperty) == RuleIds.ReplicaIdMixedUp);
+        Assert.Contains(found, static one => one.Id == RuleIds.ReplicaIdMixedUp);
     }
 
     private static async Task<List<string>> FindAsync(Application program) =>
     [
         .. Analysis.OfCompiledProgram(await program.FindAsync())
             .Select(static found => found.Id)
-            .Where(static id => id is RuleIds.CountedId or RuleIds.NewFinding or "AD0001"),
+            .Where(static id => id is RuleIds.CountedId or "AD0001"),
     ];
 
-    private static Application DeskWith(string open, string carried, string other, string run = "return await Task.FromResult(\"\");")
-    {
-        var program = CrdtProgram.Of(
+    private static Application DeskWith(string open, string carried, string other, string run = "return await Task.FromResult(\"\");") =>
+        CrdtProgram.Of(
             $$"""
             [GossipAction] public sealed partial record Opened(string Text);
             [GossipAction] public sealed partial record Escalated({{carried}});
@@ -104,7 +101,4 @@ public sealed class CountedMemberTests
             }
             """,
             run);
-        program.Settings = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = "0.9" });
-        return program;
-    }
 }

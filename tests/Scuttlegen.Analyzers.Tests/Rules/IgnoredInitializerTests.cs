@@ -77,13 +77,12 @@ public sealed class IgnoredInitializerTests
         RuleIds.IgnoredInitializer);
 
     [Theory]
-    [InlineData("0.6", "Poll", DiagnosticSeverity.Warning)]
-    [InlineData("0.7", "Poll", DiagnosticSeverity.Error)]
-    [InlineData("0.7", "Tally", DiagnosticSeverity.Warning)]
-    public async Task The_level_raises_only_the_finding_of_a_store(string level, string root, DiagnosticSeverity expected)
+    [InlineData("Poll", DiagnosticSeverity.Error)]
+    [InlineData("Tally", DiagnosticSeverity.Warning)]
+    public async Task Only_the_finding_of_a_store_is_an_error(string root, DiagnosticSeverity expected)
     {
         var program = Programs.Compile(("Test.cs", "using Scuttlegen.Crdt; " + Poll + StoreOf(root)));
-        var found = await Analysis.RunAsync(program, ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = level }));
+        var found = await Analysis.RunAsync(program);
         Assert.Equal(expected, Assert.Single(found).Severity);
     }
 

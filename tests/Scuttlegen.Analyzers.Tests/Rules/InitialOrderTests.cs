@@ -38,13 +38,13 @@ public sealed class InitialOrderTests
             s.Dispatch(new Came("B"));
             return s.State.Waiting.{{first}} + s.State.Clerk.Id + s.State.Places + (s.State.@event.KeyComparer == StringComparer.Ordinal);
             """)
-        .AssertFixGivesAsync(RuleIds.NewFinding, "B73True");
+        .AssertFixGivesAsync(RuleIds.CultureSensitive, "B73True");
 
     [Fact]
     public async Task The_fix_of_a_missing_initial_state_sorts_ordinally()
     {
         var application = CrdtProgram.Of("sealed record Desk(ImmutableSortedSet<string> Waiting, string Clerk);" + Store);
-        Assert.DoesNotContain(await application.FindAsync(), static found => found.Id == RuleIds.NewFinding);
+        Assert.DoesNotContain(await application.FindAsync(), static found => found.Id == RuleIds.CultureSensitive);
         await application.ApplyFirstAsync("SCUT0009");
         await application.AssertCleanAsync();
     }
@@ -64,39 +64,9 @@ public sealed class InitialOrderTests
         Assert.Contains("put it into a record", message, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("0.7", RuleIds.NewFinding, DiagnosticSeverity.Warning)]
-    [InlineData("0.8", RuleIds.CultureSensitive, DiagnosticSeverity.Error)]
-    public async Task Only_from_its_check_level_on_the_finding_has_the_id_and_severity_of_its_rule(
-        string level, string id, DiagnosticSeverity severity)
-    {
-        var application = CrdtProgram.Of(Names + Store);
-        application.Settings = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = level });
-        Configure(application, ReportDiagnostic.Error);
-        var found = Assert.Single(await FindAsync(application));
-        Assert.Equal((id, severity), (found.Id, found.Severity));
-    }
-
-    [Theory]
-    [InlineData("\n#pragma warning disable SCUT1006\n")]
-    [InlineData("[assembly: System.Diagnostics.CodeAnalysis.SuppressMessage(\"Scuttlegen\", \"SCUT1006\")]")]
-    public async Task A_suppression_of_the_older_rule_applies(string suppression) =>
-        Assert.Empty(await FindAsync(CrdtProgram.Of(suppression + Names + Store)));
-
-    [Fact]
-    public async Task Turning_the_older_rule_off_applies()
-    {
-        var application = CrdtProgram.Of(Names + Store);
-        Configure(application, ReportDiagnostic.Suppress);
-        Assert.Empty(await FindAsync(application));
-    }
-
-    private static void Configure(Application application, ReportDiagnostic severity) => application.ChangeOptions(options =>
-        options.WithSpecificDiagnosticOptions(options.SpecificDiagnosticOptions.Add(RuleIds.CultureSensitive, severity)));
-
     private static async Task<List<Diagnostic>> FindAsync(Application application) =>
     [
         .. Analysis.OfCompiledProgram(await application.FindAsync())
-            .Where(static found => found.Id is RuleIds.NewFinding or RuleIds.CultureSensitive or "AD0001"),
+            .Where(static found => found.Id is RuleIds.CultureSensitive or "AD0001"),
     ];
 }

@@ -38,21 +38,21 @@ public sealed class PrecisionTests
 
     [Fact]
     public Task A_selector_over_a_set_must_not_see_its_earlier_runs() => CheckAsync("""
-        set.ToImmutableDictionary(x => x, x => n++); // SCUT1021
-        map.ToFrozenDictionary(x => x.Key, x => n += x.Value); // SCUT1021
-        set.ToList().ToDictionary(x => ++n); // SCUT1021
-        set.ToDictionary(x => x, x => { n++; return n; }); // SCUT1021
-        set.ToDictionary(x => x, x => { var old = n; n = n + 1; return old; }); // SCUT1021
-        set.ToDictionary(x => x, x => Step(ref n)); // SCUT1021
-        int Next() => n++; set.ToDictionary(x => x, x => Next()); // SCUT1021
-        var i = 0; int Next(string x) => i++; set.ToDictionary(x => x, Next); // SCUT1021
-        Func<string, int> next = x => n++; set.ToDictionary(x => x, next); // SCUT1021
-        var c = new Counter(); set.ToDictionary(x => x, x => c.Next()); // SCUT1021
-        var c = new Counter(); set.ToDictionary(x => x, x => c.Last++); // SCUT1021
-        var c = new int[1]; set.ToDictionary(x => x, x => c[0]++); // SCUT1021
-        var free = new Queue<string>(names); set.ToDictionary(x => x, x => free.Dequeue()); // SCUT1021
-        var seen = new HashSet<string>(); set.ToDictionary(x => x, x => { seen.Add(x); return seen.Count; }); // SCUT1021
-        void Seat(IEnumerable<string> all) { var i = 0; all.ToDictionary(x => i++); } Seat(set.ToList()); // SCUT1021
+        set.ToImmutableDictionary(x => x, x => n++); // SCUT1008
+        map.ToFrozenDictionary(x => x.Key, x => n += x.Value); // SCUT1008
+        set.ToList().ToDictionary(x => ++n); // SCUT1008
+        set.ToDictionary(x => x, x => { n++; return n; }); // SCUT1008
+        set.ToDictionary(x => x, x => { var old = n; n = n + 1; return old; }); // SCUT1008
+        set.ToDictionary(x => x, x => Step(ref n)); // SCUT1008
+        int Next() => n++; set.ToDictionary(x => x, x => Next()); // SCUT1008
+        var i = 0; int Next(string x) => i++; set.ToDictionary(x => x, Next); // SCUT1008
+        Func<string, int> next = x => n++; set.ToDictionary(x => x, next); // SCUT1008
+        var c = new Counter(); set.ToDictionary(x => x, x => c.Next()); // SCUT1008
+        var c = new Counter(); set.ToDictionary(x => x, x => c.Last++); // SCUT1008
+        var c = new int[1]; set.ToDictionary(x => x, x => c[0]++); // SCUT1008
+        var free = new Queue<string>(names); set.ToDictionary(x => x, x => free.Dequeue()); // SCUT1008
+        var seen = new HashSet<string>(); set.ToDictionary(x => x, x => { seen.Add(x); return seen.Count; }); // SCUT1008
+        void Seat(IEnumerable<string> all) { var i = 0; all.ToDictionary(x => i++); } Seat(set.ToList()); // SCUT1008
         set.ToDictionary(x => x, x => 1 + n++); // SCUT1008
         names.ToDictionary(x => x, x => n++);
         set.Order(StringComparer.Ordinal).ToDictionary(x => x, x => n++);
@@ -66,14 +66,14 @@ public sealed class PrecisionTests
 
     [Fact]
     public Task Searches_and_copies_of_texts_need_a_comparer() => CheckAsync("""
-        names.BinarySearch("a"); // SCUT1021
-        names.AsSpan().BinarySearch("a"); // SCUT1021
-        names.AsSpan().SequenceCompareTo(names.AsSpan()); // SCUT1021
-        Any<ImmutableSortedSet<string>>().ToImmutableSortedSet(); // SCUT1021
-        System.Collections.StructuralComparisons.StructuralComparer.Compare(names, names); // SCUT1021
-        Nullable.Compare<(string, int)>(("a", 1), ("b", 1)); // SCUT1021
-        int Find<T>(ImmutableArray<T> all, T one) => all.BinarySearch(one); Find(names, "a"); // SCUT1021
-        new int[2].AsSpan().Sort(new string[2].AsSpan()); // SCUT1021
+        names.BinarySearch("a"); // SCUT1006
+        names.AsSpan().BinarySearch("a"); // SCUT1006
+        names.AsSpan().SequenceCompareTo(names.AsSpan()); // SCUT1006
+        Any<ImmutableSortedSet<string>>().ToImmutableSortedSet(); // SCUT1006
+        System.Collections.StructuralComparisons.StructuralComparer.Compare(names, names); // SCUT1006
+        Nullable.Compare<(string, int)>(("a", 1), ("b", 1)); // SCUT1006
+        int Find<T>(ImmutableArray<T> all, T one) => all.BinarySearch(one); Find(names, "a"); // SCUT1006
+        new int[2].AsSpan().Sort(new string[2].AsSpan()); // SCUT1009
         names.BinarySearch("a", StringComparer.Ordinal);
         names.AsSpan().BinarySearch("a", StringComparer.Ordinal);
         "a".AsSpan().SequenceCompareTo("b");
@@ -124,7 +124,7 @@ public sealed class PrecisionTests
         _ = new PasswordOptions { RequiredLength = n }.RequireDigit;
         _ = new IdentityUser { Id = "a" };
         ILogger log = NullLogger.Instance; log.LogInformation("a"); NullLogger<Counter>.Instance.LogError("b");
-        _ = new IdentityUser(); // SCUT1021
+        _ = new IdentityUser(); // SCUT1002
         Any<ILogger>().LogInformation("a"); // SCUT1003
         _ = Any<HttpContext>().User; // SCUT1003
         Any<UserManager<IdentityUser>>().FindByIdAsync("a"); // SCUT1003
@@ -151,17 +151,6 @@ public sealed class PrecisionTests
     {
         var found = await Analysis.BuildAsync(Compile("Log.LogError(\"a\");", "#pragma warning disable SCUT1003\n"));
         Assert.Equal(RuleIds.StaticRead, Assert.Single(found).Id);
-    }
-
-    [Fact]
-    public async Task An_implicit_effect_stays_a_warning_under_the_strict_preset()
-    {
-        var program = Presets.Apply("Strict", Compile("names.BinarySearch(\"a\"); set.ToDictionary(x => n++);"));
-        var options = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = "0.6" });
-        var shown = await Analysis.RunAsync(program, options, [new EffectAnalyzer()]);
-        var all = shown.Concat(await Analysis.BuildAsync(program, options)).Select(static found => (found.Id, found.Severity));
-        Assert.Equal(Enumerable.Repeat((RuleIds.ImplicitEffect, DiagnosticSeverity.Warning), 4), all);
-        Assert.Equal([false, true], shown.Select(static found => EffectRule.ExtendsOtherThan(RuleIds.CultureSensitive, found)));
     }
 
     private static async Task CheckAsync(string lines)

@@ -20,7 +20,7 @@ public sealed partial class RulePages
     public static TheoryData<string> Ids => [.. Descriptors.Select(descriptor => descriptor.Id)];
 
     public static TheoryData<string> IdsOfFaults =>
-        [.. Descriptors.Select(static rule => rule.Id).Except([RuleIds.CheckedMethod, RuleIds.NoCheckLevel])];
+        [.. Descriptors.Select(static rule => rule.Id).Except([RuleIds.CheckedMethod])];
 
     public static TheoryData<string> IdsOfPages =>
     [
@@ -96,17 +96,6 @@ public sealed partial class RulePages
             await new ExampleTest(Descriptor(id), violation, AllowList(id, "Violation")).ReportsAsync();
         foreach (var fix in fixes)
             await new ExampleTest(Descriptor(id), fix, "").IsCleanAsync();
-    }
-
-    [Theory]
-    [InlineData("", 1)]
-    [InlineData("0.6", 0)]
-    public async Task A_store_gets_a_suggestion_only_if_its_project_sets_no_check_level(string level, int suggestions)
-    {
-        var settings = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = level });
-        var program = Programs.Compile(("App.cs", "[Scuttlegen.GossipStore(typeof(int))] public sealed partial class Sums;"));
-        var found = await Analysis.RunAsync(program, settings, [new Usage.CheckLevelRule()]);
-        Assert.Equal(suggestions, found.Count(static one => one.Id == RuleIds.NoCheckLevel));
     }
 
     /// <summary>Of what an allow-list can settle, the violation is clean with the list of the fix.</summary>

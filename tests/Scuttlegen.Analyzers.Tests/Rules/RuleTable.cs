@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using System.Xml.Linq;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeFixes;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -33,8 +32,8 @@ public sealed class RuleTable
             """
             # Rules
 
-            Each page begins with the wrong code, the right code and the reason. Severities are those of the newest check level,
-            without and with [a preset](../reference/analyzers.md#severities-and-presets).
+            Each page begins with the wrong code, the right code and the reason. The table has the severities without and
+            with [a preset](../reference/analyzers.md#severities-and-presets).
 
             """);
         foreach (var (family, title) in Families)
@@ -44,23 +43,14 @@ public sealed class RuleTable
             {
                 var fix = AllRules.HasFix(rule.Id) ? "yes" : "";
                 string[] ofPresets = [Word(rule.DefaultSeverity), Presets.Strict(rule), Presets.Relaxed(rule)];
-                var severities = string.Join(" | ", ofPresets.Select(severity => SeverityOfCheckLevel(rule.Id) ?? severity));
+                var isMixed = ErrorsIfCertain.Contains(rule.Id);
+                var severities = string.Join(" | ", ofPresets.Select(severity => isMixed ? "error/warning" : severity));
                 text.Append(CultureInfo.InvariantCulture, $"| [{rule.Id}]({rule.Id}.md) | {Title(rule)} | {severities} | {fix} |\n");
             }
         }
 
         Repository.Match("docs/rules/README.md", text.ToString());
     }
-
-    /// <summary>The severity with the newest check level, which wins over the presets. Null if the level leaves the rule alone.</summary>
-    private static string? SeverityOfCheckLevel(string id) => id switch
-    {
-        RuleIds.NewFinding => null,
-        RuleIds.RuntimeVersion => "error",
-        _ when SelfRaising.Contains(id) => "error/warning",
-        _ when ErrorsOfLevel.Values.Any(ids => ids.Contains(id)) => "error",
-        _ => null,
-    };
 
     [Theory]
     [InlineData("Strict")]
@@ -82,7 +72,7 @@ public sealed class RuleTable
                 var severity = preset == "Strict" ? Presets.Strict(rule) : Presets.Relaxed(rule);
                 // A line here would hold for the suggestions of such a rule, too, and make them warnings.
                 var isLeft = preset == "Relaxed" && severity == "warning" && rule.DefaultSeverity == DiagnosticSeverity.Warning;
-                text.Append((isLeft && Suggesting.Contains(rule.Id)) || OnGuards.Contains(rule.Id) || SelfRaising.Contains(rule.Id)
+                text.Append((isLeft && Suggesting.Contains(rule.Id)) || ChoosesSeverity(rule.Id)
                     ? $"# {rule.Id}: as without a preset\n"
                     : $"dotnet_diagnostic.{rule.Id}.severity = {severity}\n");
             }
@@ -91,68 +81,24 @@ public sealed class RuleTable
         Repository.Match($"src/Scuttlegen.Runtime/build/Scuttlegen.{preset}.globalconfig", text.ToString());
     }
 
-    [Theory]
-    [InlineData(6)]
-    [InlineData(7)]
-    [InlineData(9)]
-    public void The_check_level_makes_errors_of_its_warnings(int level) => Repository.Match(
-        $"src/Scuttlegen.Runtime/build/Scuttlegen.Level0{level}.globalconfig",
-        $"# Chosen by a ScuttlegenCheckLevel of 0.{level} or later. Your own .editorconfig or .globalconfig overrides it.\n"
-        + "is_global = true\nglobal_level = -9\n\n"
-        + string.Concat(ErrorsOfLevel[level].Select(static id => $"dotnet_diagnostic.{id}.severity = error\n")));
-
-    [Theory]
-    [InlineData("_ScuttlegenIds06", "Shipped", "## Release 0.6.0")]
-    [InlineData("_ScuttlegenIds07", "Shipped", "## Release 0.7.0")]
-    [InlineData("_ScuttlegenIds08", "Shipped", "## Release 0.8.0")]
-    [InlineData("_ScuttlegenIds09", "Unshipped", "; Unshipped")]
-    public void The_targets_list_each_id_that_a_release_has_added(string property, string file, string heading)
-    {
-        var targets = XDocument.Parse(Repository.Read("src/Scuttlegen.Runtime/build/Scuttlegen.Analysis.targets"));
-        Assert.Equal(IdsIn(AddedTo("Analyzers") + AddedTo("Generators")), IdsIn(targets.Descendants(property).Single().Value));
-
-        string AddedTo(string project) =>
-            Repository.Read($"src/Scuttlegen.{project}/AnalyzerReleases.{file}.md").Split(heading)[1].Split("\n## ")[0];
-
-        static IEnumerable<string> IdsIn(string text) =>
-            AllRules.Descriptors.Select(static rule => rule.Id).Where(id => text.Contains(id, StringComparison.Ordinal));
-    }
-
-    /// <summary>Otherwise an <c>.editorconfig</c> cannot make an error of a new rule. The generator's own report is an error.</summary>
-    [Theory]
-    [InlineData("Analyzers")]
-    [InlineData("Generators")]
-    public void Analyzers_report_through_the_shared_methods(string project) => Assert.DoesNotContain(
-        Directory.EnumerateFiles(Repository.PathOf($"src/Scuttlegen.{project}"), "*.cs", SearchOption.AllDirectories),
-        static file => Path.GetFileName(file) != "ValueOutputs.cs"
-            && File.ReadAllText(file).Contains(".ReportDiagnostic(", StringComparison.Ordinal));
-
-    /// <summary>Warnings on code that earlier releases compiled. Only the check level makes errors of them, and no preset does.</summary>
-    private static readonly Dictionary<int, string[]> ErrorsOfLevel = new()
-    {
-        [6] = ["SCUT3029", RuleIds.DotCollision],
-        [7] = [RuleIds.LibraryMutation, RuleIds.ClockOrder],
-        [9] = [RuleIds.CapturedCall],
-    };
-
-    /// <summary>Findings on code that earlier releases compiled, which can be false. No level or preset raises them.</summary>
+    /// <summary>These findings can be false, so no preset raises them.</summary>
     private static readonly string[] NeverRaised =
     [
         "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", "SCUT3036", RuleIds.ChainedChange,
         RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
-        RuleIds.CountedId, RuleIds.ActionIndex, RuleIds.UnreadMutation, RuleIds.ForeignMutableState,
+        RuleIds.CountedId, RuleIds.ActionIndex, RuleIds.ForeignMutableState,
         RuleIds.ActionValidation, RuleIds.RevealingResponse, RuleIds.UncheckedRequest,
-        RuleIds.ReplacedTransport, RuleIds.ImplicitEffect,
+        RuleIds.ReplacedTransport,
     ];
 
-    /// <summary>These choose the severity of each finding, so no level or preset names them.</summary>
-    private static readonly string[] SelfRaising =
-    [
-        RuleIds.RuntimeVersion, RuleIds.IgnoredInitializer, RuleIds.DiscardedResult, RuleIds.IgnoredInitial, RuleIds.StructDefaults,
-        RuleIds.AccessReplaced, RuleIds.NewFinding,
-    ];
+    /// <summary>These report an error where they are certain, and otherwise a warning.</summary>
+    private static readonly string[] ErrorsIfCertain =
+        [RuleIds.IgnoredInitializer, RuleIds.DiscardedResult, RuleIds.IgnoredInitial, RuleIds.StructDefaults, RuleIds.AccessReplaced];
 
-    /// <summary>The store decides how severe these are, so no preset names them.</summary>
+    /// <summary>Whether the rule chooses the severity of each finding, so that no preset names it.</summary>
+    private static bool ChoosesSeverity(string id) => id == RuleIds.RuntimeVersion || ErrorsIfCertain.Contains(id) || OnGuards.Contains(id);
+
+    /// <summary>The store decides how severe these are.</summary>
     private static readonly HashSet<string> OnGuards =
         [RuleIds.GuardTrustsAction, RuleIds.GuardTrustsName, RuleIds.GuardComparesDevice, RuleIds.GuardTrustsClock];
 
@@ -176,7 +122,7 @@ public sealed class RuleTable
             .Where(static rule => rule.GetConstructor(Type.EmptyTypes) is not null)
             .Select(static rule => ((EffectRule)Activator.CreateInstance(rule)!).SupportedDiagnostic.Id);
         Assert.Equal(
-            described.Concat(special).Append(RuleIds.NewFinding).Order(StringComparer.Ordinal),
+            described.Concat(special).Order(StringComparer.Ordinal),
             new EffectAnalyzer().SupportedDiagnostics.Select(static descriptor => descriptor.Id).Order(StringComparer.Ordinal));
     }
 
@@ -218,21 +164,28 @@ public sealed class RuleTable
         private static readonly HashSet<string> Reminders =
         [
             "SCUT0003", "SCUT0006", "SCUT0036", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared,
-            RuleIds.CheckedMethod, RuleIds.NoCheckLevel, "SCUT3030", "SCUT0049",
+            RuleIds.CheckedMethod, "SCUT3030", "SCUT0049",
         ];
 
-        public static string Strict(DiagnosticDescriptor rule) => Reminders.Contains(rule.Id) || OnGuards.Contains(rule.Id)
-            || ErrorsOfLevel.Values.SelectMany(static ids => ids).Concat(NeverRaised).Concat(SelfRaising).Contains(rule.Id)
+        public static string Strict(DiagnosticDescriptor rule) =>
+            Reminders.Contains(rule.Id) || NeverRaised.Contains(rule.Id) || ChoosesSeverity(rule.Id)
             ? Word(rule.DefaultSeverity)
             : Word(rule.DefaultSeverity == DiagnosticSeverity.Info ? DiagnosticSeverity.Warning : DiagnosticSeverity.Error);
 
         /// <summary>What of states cannot be generated.</summary>
         private static readonly HashSet<string> Ungenerated = [RuleIds.CrdtStateMember, "SCUT4011", "SCUT4012", "SCUT4021"];
 
-        // What cannot be generated, or breaks the wire, is an error in any case.
+        /// <summary>These lose data, or let a stored log give another state.</summary>
+        private static readonly HashSet<string> Losses = [RuleIds.RuntimeVersion, RuleIds.DotCollision, RuleIds.ClockOrder];
+
+        // What cannot be generated, breaks the wire or loses data is an error in any case.
         public static string Relaxed(DiagnosticDescriptor rule) => Uncertain.Contains(rule.Id)
             ? Word(DiagnosticSeverity.Info)
-            : Word(rule.DefaultSeverity == DiagnosticSeverity.Error && rule.Id[4] is not ('0' or '3') && !Ungenerated.Contains(rule.Id) ? DiagnosticSeverity.Warning : rule.DefaultSeverity);
+            : Word(rule.DefaultSeverity == DiagnosticSeverity.Error && !StaysError(rule.Id)
+                ? DiagnosticSeverity.Warning
+                : rule.DefaultSeverity);
+
+        private static bool StaysError(string id) => id[4] is '0' or '3' || Ungenerated.Contains(id) || Losses.Contains(id);
     }
 }
 

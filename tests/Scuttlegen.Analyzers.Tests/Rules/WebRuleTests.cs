@@ -119,10 +119,10 @@ public sealed class WebRuleTests
 
             static void Map(WebApplication app, ShopStore store)
             {
-                app.MapPost("a", async (Stocked action) => { await store.DispatchAsync(action); }); // SCUT0050
-                app.MapPost("b", async (Renamed action) => { await store.DispatchAsync(action); }); // SCUT0050
+                app.MapPost("a", async (Stocked action) => { await store.DispatchAsync(action); }); // SCUT0053
+                app.MapPost("b", async (Renamed action) => { await store.DispatchAsync(action); }); // SCUT0053
                 app.MapPost("c", async (Memo memo) => { await store.DispatchAsync(memo.PrepareAdd()); }); // SCUT0053
-                app.MapPost("d", async () => { await store.DispatchAsync(shop => new Sold(shop.Products.Count)); }); // SCUT0050
+                app.MapPost("d", async () => { await store.DispatchAsync(shop => new Sold(shop.Products.Count)); }); // SCUT0053
                 app.MapPost("e", async (Dropped action) => { await store.DispatchAsync(action); });
                 app.MapPost("f", async (Noted action) => { await store.DispatchAsync(action); });
                 app.MapPost("g", async () => { await store.DispatchAsync(shop => new Dropped(shop.Products.Count)); });
@@ -194,7 +194,6 @@ public sealed class WebRuleTests
     [InlineData(Requests)]
     public async Task Only_the_marked_lines_are_reported(string source) => Analysis.AssertMarked(source, [.. await FindAsync(source)]);
 
-    /// <summary>These findings are newer than the project's check level.</summary>
     [Fact]
     public async Task Rules_of_tables_and_functions_of_the_state_are_seen()
     {
@@ -226,16 +225,13 @@ public sealed class WebRuleTests
     [InlineData("shop.Services.AddControllers().AddJsonOptions(json => json.JsonSerializerOptions.ADD)", "any shop admin")]
     [InlineData("shop.Services.AddSignalR().AddJsonProtocol(json => json.PayloadSerializerOptions.ADD)", "controllers any shop admin")]
     [InlineData("options.ADD", "")]
-    public async Task A_converter_counts_only_where_it_may_apply_and_that_is_new_in_level_9(string setup, string reported)
+    public async Task A_converter_counts_only_where_it_may_apply(string setup, string reported)
     {
         const string BothSetups = "class C { void AddJsonOptions() { } void ConfigureHttpJsonOptions() { } }";
         var source = Hosts.Replace("SETUP", setup.Replace("ADD", "Converters.Add(new CrdtValueJsonConverter())"));
-        foreach (var (level, id) in new[] { ("0.8", "SCUT0050"), ("0.9", "SCUT0052") })
-        {
-            var marked = reported.Split(' ', StringSplitOptions.RemoveEmptyEntries)
-                .Aggregate(source, (text, mark) => text.Replace($"// {mark}", $"// {id}"));
-            Analysis.AssertMarked(marked, [.. await FindAsync(marked, BothSetups, level)]);
-        }
+        var marked = reported.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Aggregate(source, static (text, mark) => text.Replace($"// {mark}", "// SCUT0052"));
+        Analysis.AssertMarked(marked, [.. await FindAsync(marked, BothSetups)]);
     }
 
     [Theory]
@@ -247,14 +243,12 @@ public sealed class WebRuleTests
         Assert.Equal(left, (await FindAsync(Actions, controller)).Count());
     }
 
-    private static async Task<IEnumerable<Diagnostic>> FindAsync(string source, string other = "", string level = "")
+    private static async Task<IEnumerable<Diagnostic>> FindAsync(string source, string other = "")
     {
         var cancel = TestContext.Current.CancellationToken;
         var program = Programs.Compile(("Program.cs", source), ("Other.cs", other)).AddReferences(AspNetCore);
         Assert.DoesNotContain(program.GetDiagnostics(cancel), static found => found.Severity == DiagnosticSeverity.Error);
-        var settings = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = level });
-        var analyzed = program.WithAnalyzers(
-            [new RevealingResponseRule(), new ActionValidationRule(), new UncheckedRequestRule()], settings);
+        var analyzed = program.WithAnalyzers([new RevealingResponseRule(), new ActionValidationRule(), new UncheckedRequestRule()]);
         return (await analyzed.GetAnalyzerDiagnosticsAsync(cancel)).OrderBy(Analysis.LineOf);
     }
 }

@@ -55,10 +55,8 @@ internal sealed partial class FixTrial(FixExample example)
 
     private static async Task<string> TextOfAsync(Application program) => await program.ReadAsync(FixExample.File);
 
-    private static string VerdictOf(List<Diagnostic> found) => string.Join(' ', found.Select(RuleOf).Order(StringComparer.Ordinal));
-
-    // Below its check level, a finding has the id SCUT0050.
-    private static string RuleOf(Diagnostic found) => found.Properties.GetValueOrDefault(EffectRule.RuleProperty) ?? found.Id;
+    private static string VerdictOf(List<Diagnostic> found) =>
+        string.Join(' ', found.Select(static one => one.Id).Order(StringComparer.Ordinal));
 
     [GeneratedRegex(@"(before|after|above|beside|other) \d+|#(if|else|endif)")]
     private static partial Regex KeptText();

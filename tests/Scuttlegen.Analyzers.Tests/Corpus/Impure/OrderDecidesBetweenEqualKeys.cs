@@ -18,8 +18,8 @@ public static class DeskReducers
     [Reducer]
     public static Desk Listed(Desk desk, Done action)
     {
-        var pairs = desk.Names.Select(name => KeyValuePair.Create(action.Text, name)).ToList();
-        return desk with { Map = desk.Map.SetItems(pairs) }; // here
+        var pairs = desk.Names.Select(name => KeyValuePair.Create(action.Text, name)).ToList(); // here
+        return desk with { Map = desk.Map.SetItems(pairs) };
     }
 
     [Reducer]

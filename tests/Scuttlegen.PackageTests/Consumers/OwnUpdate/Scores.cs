@@ -3,7 +3,7 @@ using Helpers;
 
 public static class Scores
 {
-    // Without the level's import, this calls the method below.
+    // Without the package's import, this calls the method below.
     public static IEnumerable<int> Reset(ImmutableList<int> scores) => scores.Update(score => score < 0, _ => 0);
 }
 

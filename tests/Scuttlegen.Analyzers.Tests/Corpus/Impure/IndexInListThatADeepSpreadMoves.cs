@@ -1,4 +1,4 @@
-// since 0.8: the spreads are in a helper behind another one, and in a property.
+// SCUT4026: the spreads are in a helper behind another one, and in a property.
 using System.Collections.Immutable;
 
 public sealed record Queue(ImmutableArray<string> Urgent, ImmutableArray<string> Others)
@@ -18,8 +18,8 @@ public sealed partial class QueueStore
 
     [Reducer]
     public static Queue Rename(Queue queue, Renamed a) => new(
-        queue.Urgent.SetItem(a.Row, a.Name), // SCUT4026
-        queue.Others.SetItem(a.Row, a.Name)); // SCUT4026
+        queue.Urgent.SetItem(a.Row, a.Name), // here
+        queue.Others.SetItem(a.Row, a.Name)); // here
 
     private static ImmutableArray<string> Trimmed(ImmutableArray<string> names, string name) => Before(names, name.Trim());
 

@@ -1,4 +1,4 @@
-// since 0.8: 0.7.0 saw only the cases that are nested directly in their union.
+// SCUT4014: the case with two edits is not nested directly in its union.
 using Scuttlegen.Crdt;
 
 public abstract record Change
@@ -25,5 +25,5 @@ public sealed partial class NoteStore
 {
     [Reducer]
     public static Note Apply(Note note, Changed action, ReplayContext context) =>
-        action.Change is Change.OfText.Pair pair ? new(note.Text.Apply(pair.First, Dot.From(context))) : note; // SCUT4014
+        action.Change is Change.OfText.Pair pair ? new(note.Text.Apply(pair.First, Dot.From(context))) : note; // here
 }

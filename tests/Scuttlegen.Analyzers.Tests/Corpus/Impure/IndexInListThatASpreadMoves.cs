@@ -1,4 +1,4 @@
-// since 0.8: 0.7.0 overlooked the spread in a helper that calls no method.
+// SCUT4026: the spread is in a helper that calls no method.
 using System.Collections.Immutable;
 
 public sealed record Line(string Product, int Amount);
@@ -17,5 +17,5 @@ public sealed record Cart(ImmutableList<Line> Lines)
 public sealed partial class CartStore
 {
     [Reducer] public static Cart Add(Cart cart, Added a) => cart.Plus(new Line(a.Product, 1));
-    [Reducer] public static Cart Set(Cart cart, LineSet a) => new(cart.Lines.SetItem(a.Row, a.Line)); // SCUT4026
+    [Reducer] public static Cart Set(Cart cart, LineSet a) => new(cart.Lines.SetItem(a.Row, a.Line)); // here
 }

@@ -1,4 +1,4 @@
-// since 0.8: of a union that lists its cases, 0.7.0 did not look at the other nested types.
+// SCUT4014: the union does not list the case with two edits.
 using Scuttlegen.Crdt;
 
 [GossipUnion(typeof(None), typeof(OfText.Pair))]
@@ -26,5 +26,5 @@ public sealed partial class NoteStore
 {
     [Reducer]
     public static Note Apply(Note note, Changed action, ReplayContext context) =>
-        action.Change is Change.OfText.Pair pair ? new(note.Text.Apply(pair.First, Dot.From(context))) : note; // SCUT4014
+        action.Change is Change.OfText.Pair pair ? new(note.Text.Apply(pair.First, Dot.From(context))) : note; // here
 }

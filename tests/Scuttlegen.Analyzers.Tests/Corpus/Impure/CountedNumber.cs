@@ -1,4 +1,4 @@
-// since 0.9: 0.8.0 knew only members whose names end in Id.
+// SCUT4025: a counted number serves as an id, although its name does not end in Id.
 using System.Collections.Immutable;
 using System.Linq;
 
@@ -14,7 +14,7 @@ public sealed record Desk(ImmutableList<Ticket> Tickets);
 public sealed partial class TheStore
 {
     [Reducer]
-    public static Desk Open(Desk desk, Opened action) => new(desk.Tickets.Add(new(desk.Tickets.Count + 1, false))); // SCUT4025
+    public static Desk Open(Desk desk, Opened action) => new(desk.Tickets.Add(new(desk.Tickets.Count + 1, false))); // here
 
     [Reducer]
     public static Desk Escalate(Desk desk, Escalated action) =>

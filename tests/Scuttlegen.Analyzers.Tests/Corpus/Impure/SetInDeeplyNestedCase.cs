@@ -1,4 +1,4 @@
-// since 0.8: 0.7.0 did not see that an action holds a set, if its case is not nested directly in the union.
+// SCUT2005: the action holds a set in a case that is not nested directly in its union.
 #pragma warning disable SCUT4001 // The set has no canonical form.
 
 public abstract record Change
@@ -24,5 +24,5 @@ public sealed record Shelf(Change Last)
 public sealed partial class TheStore
 {
     [Reducer]
-    public static Shelf Apply(Shelf shelf, Changed action) => shelf with { Last = action.Change }; // SCUT2005
+    public static Shelf Apply(Shelf shelf, Changed action) => shelf with { Last = action.Change }; // here
 }

@@ -1,4 +1,4 @@
-// since 0.9: 0.8.0 took the new members of a pure type or namespace as pure.
+// SCUT1002, SCUT1005, SCUT1006, SCUT1010, SCUT1012, SCUT2002: these members are impure, although their type or namespace is pure.
 #pragma warning disable SCUT4002
 using System;
 using System.Globalization;
@@ -22,14 +22,14 @@ public sealed partial class TheStore
     [Reducer]
     public static Sheet Fill(Sheet sheet, Filled action)
     {
-        using var key = X25519DiffieHellman.GenerateKey(); // SCUT1002
-        var price = Decimal64.Parse(action.Text); // SCUT1006
+        using var key = X25519DiffieHellman.GenerateKey(); // here
+        var price = Decimal64.Parse(action.Text); // here
         var sum = Decimal64.Parse(action.Text, CultureInfo.InvariantCulture) + price;
-        var wave = BFloat16.Sin((BFloat16)action.Number); // SCUT1010
-        var room = ZstandardEncoder.GetMaxCompressedLength(action.Text.Length); // SCUT1005
-        action.Text.AsSpan().ToUpperOrdinal(sheet.Letters); // SCUT2002
-        var last = action.Text.Split(' ').Max(); // SCUT1006
-        var pairs = sheet.Tags.FullJoin(sheet.Tags, tag => tag, tag => tag).Count(); // SCUT1012
+        var wave = BFloat16.Sin((BFloat16)action.Number); // here
+        var room = ZstandardEncoder.GetMaxCompressedLength(action.Text.Length); // here
+        action.Text.AsSpan().ToUpperOrdinal(sheet.Letters); // here
+        var last = action.Text.Split(' ').Max(); // here
+        var pairs = sheet.Tags.FullJoin(sheet.Tags, tag => tag, tag => tag).Count(); // here
         return sheet with { Text = sum.ToString(CultureInfo.InvariantCulture) + last, Number = (double)wave + room + pairs };
     }
 }

@@ -7,14 +7,20 @@ using static Microsoft.CodeAnalysis.CSharp.SyntaxFactory;
 
 namespace Scuttlegen.Analyzers.Usage;
 
-/// <summary>A use of a method or property of <c>Scuttlegen.Extensions</c> that only a global import makes visible.</summary>
+/// <summary>
+/// A use of a method or property of Scuttlegen that can hide an extension of the application. It is an instance member, or a member of
+/// <c>Scuttlegen.Extensions</c> that only the global import makes visible.
+/// </summary>
 /// <param name="Name">The member's name, after a dot or in a property pattern.</param>
 /// <param name="Member">The member that it binds to.</param>
 /// <param name="Model">The model of its file.</param>
-internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, SemanticModel Model)
+internal sealed record CapturedCall(SimpleNameSyntax Name, ISymbol Member, SemanticModel Model)
 {
     /// <summary>The name for a static call. That of an extension property is the name of its getter.</summary>
     public SimpleNameSyntax StaticName => Member is IPropertySymbol ? IdentifierName("get_" + Member.Name) : Name.WithoutTrivia();
+
+    /// <summary>Whether the member belongs to the receiver's type. It then wins against every extension, and has no static form.</summary>
+    public bool IsInstanceMember => !IsExtension(Member);
 
     /// <summary>The name with its dot and its receiver, as far as it has these.</summary>
     private ExpressionSyntax Access => Name.Parent switch
@@ -24,16 +30,20 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         _ => Name,
     };
 
-    public static ImportedCall? Of(SimpleNameSyntax name, SemanticModel model, CancellationToken cancellation)
+    public static CapturedCall? Of(SimpleNameSyntax name, SemanticModel model, CancellationToken cancellation)
     {
         var member = model.GetSymbolInfo(name, cancellation).Symbol;
-        if (member is null || !IsOurExtension(member))
+        if (member is not (IMethodSymbol or IPropertySymbol))
             return null;
-        return IsImportedInFile(name, member, model, cancellation) ? null : new(name, member, model);
+        var canHide = IsExtension(member)
+            ? member.IsIn(ContextForms.Namespace) && !IsImportedInFile(name, member, model, cancellation)
+            : !member.IsStatic && Namespaces.IsOfToolkit(member);
+        return canHide ? new(name, member, model) : null;
     }
 
-    /// <summary>The static class of an extension member. The members of an extension block belong to a type inside it.</summary>
-    public static INamedTypeSymbol ClassOf(ISymbol member) => member.ContainingType.ContainingType ?? member.ContainingType;
+    /// <summary>The type that declares a member. The members of an extension block belong to a type inside their static class.</summary>
+    public static INamedTypeSymbol ClassOf(ISymbol member) =>
+        member.ContainingType.IsExtension ? member.ContainingType.ContainingType : member.ContainingType;
 
     /// <summary>Whether a static call must pass the receiver with <c>ref</c>.</summary>
     public static bool TakesReference(ISymbol member) => member is IMethodSymbol { ReducedFrom.Parameters: [{ RefKind: RefKind.Ref }, ..] };
@@ -50,8 +60,8 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         return
         [
             .. Model.LookupSymbols(Name.SpanStart, type, Member.Name, includeReducedExtensionMethods: true)
-                .Where(other => other.Kind == Member.Kind && IsForeignExtension(other))
-                .Where(other => Accepts(other, type, cancellation))
+                .Where(other => other.Kind == Member.Kind && IsExtension(other) && IsForeign(other))
+                .Where(other => BindStatically(other, type, cancellation) is { } bound && MayBeMeant(bound))
                 .GroupBy(static other => ClassOf(other).ToDisplayString(), StringComparer.Ordinal)
                 .OrderBy(static ofClass => ofClass.Key, StringComparer.Ordinal)
                 .Select(static ofClass => ofClass.First()),
@@ -66,12 +76,8 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         return isConditional || isInPattern ? null : (Access as MemberAccessExpressionSyntax)?.Expression;
     }
 
-    private static bool IsOurExtension(ISymbol member) => member.IsIn(ContextForms.Namespace) && IsExtension(member);
-
-    private static bool IsForeignExtension(ISymbol member) => IsExtension(member) && !member.IsIn(ContextForms.Namespace);
-
     private static bool IsExtension(ISymbol member) =>
-        member is IMethodSymbol { MethodKind: MethodKind.ReducedExtension } || member.ContainingType?.CanBeReferencedByName == false;
+        member is IMethodSymbol { MethodKind: MethodKind.ReducedExtension } || member.ContainingType is { IsExtension: true };
 
     private static bool IsImportedInFile(SyntaxNode use, ISymbol member, SemanticModel model, CancellationToken cancellation) => use
         .Ancestors()
@@ -84,7 +90,42 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
 
     private static TypeSyntax FullName(ITypeSymbol type) => ParseTypeName(type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat));
 
-    private bool Accepts(ISymbol rival, ITypeSymbol receiverType, CancellationToken cancellation)
+    private static bool IsOfPlatform(ISymbol member) =>
+        member.DeclaringSyntaxReferences.IsEmpty && Namespaces.IsPlatformAssembly(member.ContainingAssembly.Name);
+
+    private static bool NamesToolkit(ITypeSymbol type) => type is ITypeParameterSymbol parameter
+        ? parameter.ConstraintTypes.Any(Namespaces.IsOfToolkit)
+        : type.WithBases().Any(Namespaces.IsOfToolkit);
+
+    /// <summary>The members that applications write themselves for CRDTs: writes with the context, and the helpers of maps.</summary>
+    private static bool IsShorthand(ISymbol member) => CrdtTypes.IsInLibrary(member.ContainingType) && member switch
+    {
+        IMethodSymbol method when method.Parameters.Any(ContextForms.IsContext) => true,
+        { Name: "Keys" or "Values" or "GetValueOrDefault" or "Update" } =>
+            member.ContainingType.Name.EndsWith("Map", StringComparison.Ordinal),
+        _ => false,
+    };
+
+    private bool IsForeign(ISymbol extension) =>
+        !extension.IsIn(ContextForms.Namespace) && !(IsInstanceMember && (Namespaces.IsOfToolkit(extension) || IsOfPlatform(extension)));
+
+    /// <summary>
+    /// Whether the author may have meant the extension. Beside most instance members, an extension of all sequences is no rival, and
+    /// neither is an overload with other parameters: it usually calls the member.
+    /// </summary>
+    /// <param name="extension">The static form, whose first parameter is the receiver.</param>
+    private bool MayBeMeant(IMethodSymbol extension)
+    {
+        if (!IsInstanceMember || IsShorthand(Member))
+            return true;
+        var ofExtension = extension.Parameters.Skip(1).Select(static parameter => parameter.Type).ToList();
+        var ofMember = ((Member as IMethodSymbol)?.Parameters ?? []).Select(static parameter => parameter.Type);
+        return NamesToolkit(extension.OriginalDefinition.Parameters[0].Type)
+            && ofMember.Take(ofExtension.Count).SequenceEqual(ofExtension, SymbolEqualityComparer.Default);
+    }
+
+    /// <summary>The method that a static call in the class of <paramref name="rival"/> binds to, with the same arguments.</summary>
+    private IMethodSymbol? BindStatically(ISymbol rival, ITypeSymbol receiverType, CancellationToken cancellation)
     {
         var receiver = Argument(FindReceiver() ?? Placeholder(receiverType));
         if (TakesReference(rival))
@@ -94,13 +135,13 @@ internal sealed record ImportedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         var call = InvocationExpression(method, ArgumentList(SeparatedList(FindArguments(cancellation).Prepend(receiver))));
         var bound = Model.GetSpeculativeSymbolInfo(Name.SpanStart, call, SpeculativeBindingOption.BindAsExpression).Symbol;
         if (Member is IPropertySymbol)
-            return bound is not null;
+            return bound as IMethodSymbol;
         if (bound is not IMethodSymbol { IsExtensionMethod: true } extension)
-            return false;
+            return null;
 
         // A delegate cannot leave out an optional parameter.
         var becomesDelegate = Access.Parent is not InvocationExpressionSyntax;
-        return !becomesDelegate || extension.Parameters.Length == call.ArgumentList.Arguments.Count;
+        return !becomesDelegate || extension.Parameters.Length == call.ArgumentList.Arguments.Count ? extension : null;
     }
 
     private ITypeSymbol? FindReceiverType(CancellationToken cancellation)

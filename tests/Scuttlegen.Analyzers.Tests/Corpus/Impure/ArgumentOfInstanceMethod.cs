@@ -1,4 +1,4 @@
-// since 0.9: 0.8.0 assumed that a method of a class changes only objects of that class.
+// SCUT2002: a method of a class may change its arguments too.
 #pragma warning disable SCUT4002
 using System;
 using System.Collections.Generic;
@@ -20,16 +20,16 @@ public sealed partial class TheStore
     [Reducer]
     public static Sheet Fill(Sheet sheet, Filled action)
     {
-        new List<int> { 1 }.CopyTo(sheet.Numbers); // SCUT2002
-        new Queue<int>([1]).CopyTo(sheet.Numbers, 0); // SCUT2002
-        new SortedSet<int> { 1 }.CopyTo(sheet.Numbers); // SCUT2002
-        new[] { 1 }.CopyTo(sheet.Numbers, 0); // SCUT2002
-        sheet.Kept.CopyTo(0, sheet.Numbers, 0, 1); // SCUT2002
-        action.Text.CopyTo(0, sheet.Letters, 0, 1); // SCUT2002
-        action.Text.CopyTo(sheet.Letters.AsSpan()); // SCUT2002
-        new StringBuilder(action.Text).CopyTo(0, sheet.Letters, 0, 1); // SCUT2002
-        Encoding.UTF8.GetBytes(action.Text, 0, 1, sheet.Bytes, 0); // SCUT2002
-        CopyInto(sheet.Numbers); // SCUT2002
+        new List<int> { 1 }.CopyTo(sheet.Numbers); // here
+        new Queue<int>([1]).CopyTo(sheet.Numbers, 0); // here
+        new SortedSet<int> { 1 }.CopyTo(sheet.Numbers); // here
+        new[] { 1 }.CopyTo(sheet.Numbers, 0); // here
+        sheet.Kept.CopyTo(0, sheet.Numbers, 0, 1); // here
+        action.Text.CopyTo(0, sheet.Letters, 0, 1); // here
+        action.Text.CopyTo(sheet.Letters.AsSpan()); // here
+        new StringBuilder(action.Text).CopyTo(0, sheet.Letters, 0, 1); // here
+        Encoding.UTF8.GetBytes(action.Text, 0, 1, sheet.Bytes, 0); // here
+        CopyInto(sheet.Numbers); // here
         return sheet;
     }
 

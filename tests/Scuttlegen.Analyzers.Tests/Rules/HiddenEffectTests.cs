@@ -5,8 +5,8 @@ using Xunit;
 
 namespace Scuttlegen.Analyzers.Tests.Rules;
 
-/// <summary>Code that 0.5.0 compiled under the strict preset still compiles.</summary>
-public sealed class AddedEffectTests
+/// <summary>Effects in code that looks pure.</summary>
+public sealed class HiddenEffectTests
 {
     private const string Helpers = """
         using System.Collections.Immutable;
@@ -17,12 +17,10 @@ public sealed class AddedEffectTests
             public static readonly Func<int> Next = Counter(0);
             static Func<int> Counter(int last) => () => last ^= 1;
             public static int Year(string text) => DateOnly.ParseExact(text, "MM-dd", CultureInfo.InvariantCulture).Year;
-            public static int Both(string text) => Year(text) ^ Now();
             public static int Hash(string text) => System.Net.IPAddress.Parse(text).GetHashCode();
             public static int Last(double[] all) { var last = 0; foreach (byte one in all) last = one; return last; }
             public static int Whole(double share) => (int)share;
             public static int Cents<T>(T price) where T : System.Numerics.INumber<T> => (int)decimal.CreateChecked(price);
-            static int Now() => DateTime.UtcNow.Year;
             public static List<char> Letters(string text) => text.ToHashSet().ToList();
             public static char Last(IEnumerable<char> all) =>
                 ImmutableDictionary<int, char>.Empty.SetItems(all.Select(one => KeyValuePair.Create(0, one)))[0];
@@ -41,33 +39,23 @@ public sealed class AddedEffectTests
     [InlineData("Year(action.Text)")]
     [InlineData("Last(Helpers.Letters(action.Text))")]
     [InlineData("Slow().Count(action.Text)")]
-    public async Task A_new_finding_is_an_error_only_with_the_check_level(string call)
-    {
-        Assert.Equal([DiagnosticSeverity.Warning, DiagnosticSeverity.Warning], await InEditorAndBuildAsync(call, ""));
-        Assert.Equal([DiagnosticSeverity.Error, DiagnosticSeverity.Error], await InEditorAndBuildAsync(call, "0.6"));
-        Assert.Equal([DiagnosticSeverity.Error, DiagnosticSeverity.Error], await InEditorAndBuildAsync(call, "0.7"));
-    }
+    public async Task The_strict_preset_makes_an_error_of_it(string call) =>
+        Assert.Equal([DiagnosticSeverity.Error, DiagnosticSeverity.Error], await InEditorAndBuildAsync(call));
 
     [Fact]
-    public async Task A_generic_helper_may_convert_an_integer() => Assert.Empty(await InEditorAndBuildAsync("Cents(1)", "0.6"));
+    public async Task A_generic_helper_may_convert_an_integer() => Assert.Empty(await InEditorAndBuildAsync("Cents(1)"));
 
     [Fact]
     public async Task A_cast_that_differs_only_in_browsers_stays_a_suggestion() =>
-        Assert.Equal([DiagnosticSeverity.Info, DiagnosticSeverity.Info], await InEditorAndBuildAsync("Whole(0.5)", "0.6"));
+        Assert.Equal([DiagnosticSeverity.Info, DiagnosticSeverity.Info], await InEditorAndBuildAsync("Whole(0.5)"));
 
     [Fact]
-    public async Task A_helper_may_set_the_entries_of_a_map() => Assert.Empty(await InEditorAndBuildAsync("Copy()", "0.6"));
+    public async Task A_helper_may_set_the_entries_of_a_map() => Assert.Empty(await InEditorAndBuildAsync("Copy()"));
 
-    [Fact]
-    public async Task A_new_finding_hides_no_older_error() => Assert.Equal(
-        [DiagnosticSeverity.Error, DiagnosticSeverity.Warning, DiagnosticSeverity.Error],
-        await InEditorAndBuildAsync("Both(action.Text)", ""));
-
-    private static async Task<IEnumerable<DiagnosticSeverity>> InEditorAndBuildAsync(string call, string level)
+    private static async Task<IEnumerable<DiagnosticSeverity>> InEditorAndBuildAsync(string call)
     {
         var program = Presets.Apply("Strict", Programs.Compile(("Test.cs", Helpers + Programs.Reducer($"=> new(Helpers.{call});"))));
-        var options = ProjectSettings.Of(new() { ["build_property.ScuttlegenCheckLevel"] = level });
-        var shown = await Analysis.RunAsync(program, options, [new EffectAnalyzer()]);
-        return shown.Concat(await Analysis.BuildAsync(program, options)).Select(static found => found.Severity);
+        var shown = await Analysis.RunAsync(program, analyzers: [new EffectAnalyzer()]);
+        return shown.Concat(await Analysis.BuildAsync(program)).Select(static found => found.Severity);
     }
 }

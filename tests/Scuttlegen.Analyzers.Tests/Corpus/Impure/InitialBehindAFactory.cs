@@ -1,4 +1,4 @@
-// since 0.8: 0.7.0 only warned of the first overload, and did not see that the second one is certainly ignored.
+// SCUT4022: the first overload needs an argument, and the second one is certainly ignored.
 public sealed record Stock
 {
     public int Count { get; init; }
@@ -11,7 +11,7 @@ public sealed record Stock
 [GossipAction] public sealed partial record Sold;
 
 [GossipStore(typeof(Stock))]
-public sealed partial class StockStore // SCUT4022
+public sealed partial class StockStore // here
 {
     [Reducer] public static Stock Sell(Stock stock, Sold action) => stock with { Count = stock.Count - 1 };
 }

@@ -1,4 +1,4 @@
-// since 0.8: 0.7.0 reported the method 'Initial' as SCUT4022, and looked no further.
+// SCUT4023: the method 'Initial' needs an argument, so the store begins with the struct's default.
 public readonly record struct Stock(int Count = 10)
 {
     public static Stock Initial(int count) => new(count);
@@ -7,7 +7,7 @@ public readonly record struct Stock(int Count = 10)
 [GossipAction] public sealed partial record Sold;
 
 [GossipStore(typeof(Stock))]
-public sealed partial class StockStore // SCUT4023
+public sealed partial class StockStore // here
 {
     [Reducer] public static Stock Sell(Stock stock, Sold action) => new(stock.Count - 1);
 }

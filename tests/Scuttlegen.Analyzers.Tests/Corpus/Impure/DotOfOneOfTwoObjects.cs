@@ -1,4 +1,4 @@
-// since 0.8: 0.7.0 was content if one of the objects came from the context.
+// SCUT4007: only one of the two objects comes from the context.
 using Scuttlegen.Crdt;
 
 public sealed record Own(Dot Dot);
@@ -12,7 +12,7 @@ public sealed partial class TheStore
     public static ORSet<string> Tag(ORSet<string> tags, Tagged action, ReplayContext context)
     {
         var own = action.IsOld ? new Own(default) : OwnOf(context);
-        return tags.Add(action.Tag, own.Dot); // SCUT4007
+        return tags.Add(action.Tag, own.Dot); // here
 
         static Own OwnOf(ReplayContext context) => new(Dot.From(context));
     }

@@ -1,4 +1,4 @@
-// since 0.8: 0.7.0 followed the next key only through 'out' arguments.
+// SCUT2008: the next key comes through a 'ref' argument.
 using System.Collections.Immutable;
 
 public sealed record Tree(ImmutableSortedDictionary<int, int> Parents, int Root)
@@ -11,13 +11,13 @@ public sealed record Tree(ImmutableSortedDictionary<int, int> Parents, int Root)
 [GossipStore(typeof(Tree))]
 public sealed partial class TheStore
 {
-    [Reducer] public static Tree Select(Tree tree, Selected action) => tree with { Root = RootOf(tree.Parents, action.Id) };
+    [Reducer] public static Tree Select(Tree tree, Selected action) => tree with { Root = RootOf(tree.Parents, action.Id) }; // here
 
     private static int RootOf(ImmutableSortedDictionary<int, int> parents, int id)
     {
         var parent = 0;
         Set(ref parent, parents.GetValueOrDefault(id));
-        return parent == 0 ? id : RootOf(parents, parent); // SCUT2008
+        return parent == 0 ? id : RootOf(parents, parent);
     }
 
     private static void Set(ref int place, int value) => place = value;

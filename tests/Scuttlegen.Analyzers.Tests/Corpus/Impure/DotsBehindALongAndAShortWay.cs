@@ -1,4 +1,4 @@
-// since 0.8: 0.7.0 reached 'Both' at its greatest depth first, and did not enter it again.
+// SCUT4015: the long way reaches 'Both' at the greatest depth, and the short way must still enter it.
 using Scuttlegen.Crdt;
 
 [GossipAction] public sealed partial record Tagged(bool IsOld);
@@ -8,7 +8,7 @@ public sealed partial class TheStore
 {
     [Reducer]
     public static ORSet<string> Tag(ORSet<string> tags, Tagged action, ReplayContext context) =>
-        action.IsOld ? One(tags, context) : Both(tags, context); // SCUT4015
+        action.IsOld ? One(tags, context) : Both(tags, context); // here
 
     private static ORSet<string> One(ORSet<string> tags, ReplayContext context) => Two(tags, context);
     private static ORSet<string> Two(ORSet<string> tags, ReplayContext context) => Three(tags, context);
