@@ -23,7 +23,7 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
         var isCollection = ActionCollections.Contains(source);
         if (FlowTypes.IsSequence(source) && FlowTypes.IsSequence(target) && FlowTypes.ElementTypeOf(source) is { } element
             && FlowTypes.ElementTypeOf(target) is { } seen && !SymbolEqualityComparer.Default.Equals(element, seen)
-            && run.Collections.Find(element) is { Type: INamedTypeSymbol inner } && run.Collections.IsWritable(inner))
+            && run.Collections.Find(element) is { Type: INamedTypeSymbol inner } && ActionCollections.IsWritable(inner))
         {
             var view = objects.MadeAt(site, "elements kept as", target);
             state.Write(view, null, objects.SeenAs(inner, state.Read(value, null), site, state, "element kept as"));
@@ -31,7 +31,7 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
         }
 
         var isHidden = isCollection || target.SpecialType == SpecialType.System_Object;
-        return isHidden && !value.IsMadeHere && run.Collections.AreUsed ? value.Or(objects.SeenAs(held, value, site, state)) : value;
+        return isHidden && !value.IsMadeHere ? value.Or(objects.SeenAs(held, value, site, state)) : value;
     }
 
     /// <summary>Notes what an entry point returns that must not be part of a state.</summary>
@@ -59,8 +59,7 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
                     : member is IParameterSymbol ? null : FlowTypes.TypeOf(member);
                 if (member is null && declared is INamedTypeSymbol { Name: "KeyValuePair", TypeArguments: [_, var entry] }
                     && (run.Collections.Find(entry) is not null
-                        || (Hides(entry) && value.Nodes.Any(held => run.Collections.IsWritable(held.Type))))
-                    && run.Collections.AreUsed)
+                        || (Hides(entry) && value.Nodes.Any(held => ActionCollections.IsWritable(held.Type)))))
                     declared = entry;
                 // A member that says itself that it can be changed is told once, where it is declared.
                 if (declared is { TypeKind: TypeKind.Interface } && member is not null && MutableTypes.IsMutable(declared)
@@ -156,7 +155,7 @@ internal sealed class EscapeChecker(MemberRun run, KnownObjects objects, Summary
                     EffectCategory.EscapingLazy, type, stored ?? made, advice: advice, isDoubtful: node.IsFolded, target: NameOf(type),
                     madeInHelper: node.MadeInHelper);
             }
-            else if ((run.Types.IsMutable(type) || run.Collections.IsWritable(type)) && (!isKept || node.IsAlias)
+            else if ((run.Types.IsMutable(type) || ActionCollections.IsWritable(type)) && (!isKept || node.IsAlias)
                 // A member of a mutable type of its own is a matter of the state's type.
                 && (Hides(declared) || (FlowTypes.IsReadOnlyView(declared) && node.IsAlias)))
             {

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Operations;
 using Scuttlegen.Analyzers.Effects;
+using Scuttlegen.Analyzers.State;
 
 namespace Scuttlegen.Analyzers.Flow;
 
@@ -69,7 +70,7 @@ internal sealed class ExternalCalls(
         state.Write(node, null, held);
         KeepArguments(api, node, state);
         if (FlowTypes.IsReadOnlyView(creation.Type) && MemberUse.Strip(api.PlaceOf(0))?.Type is { } wrapped && !arguments[0].IsMadeHere
-            && run.Collections.IsWritable(wrapped))
+            && ActionCollections.IsWritable(wrapped))
             return Value.Of(node).Or(objects.SeenAs(wrapped, arguments[0], creation.Syntax, state));
         orders.Mark(Value.Of(node), api);
         // The constructor of a map throws if two keys are equal, in any order.
@@ -226,8 +227,7 @@ internal sealed class ExternalCalls(
             return;
         if (index >= 0 && api.Method.Parameters[index].RefKind is RefKind.Ref)
             changed = changed.Or(interpreter.Assignments.OwnersOf(place, state));
-        else if (type is { IsValueType: true } && place is not null && !FlowTypes.IsView(type)
-            && !(type.Name == "AlternateLookup" && run.Collections.AreUsed))
+        else if (type is { IsValueType: true } && place is not null && !FlowTypes.IsView(type) && type.Name != "AlternateLookup")
             changed = interpreter.Assignments.OwnersOf(place, state);
 
         var isSort = OrderKeys.IsSort(api.Method);
@@ -287,7 +287,7 @@ internal sealed class ExternalCalls(
     private Value ResultOf(ApiCall api, ApiFlows kinds, FlowState state)
     {
         var returned = api.Definition.ReturnType;
-        if (api.Method.Name == "GetValueRefOrNullRef" && (kinds & ApiFlows.View) != 0 && run.Collections.AreUsed)
+        if (api.Method.Name == "GetValueRefOrNullRef" && (kinds & ApiFlows.View) != 0)
             return api.ArgumentOf(0);
         if (api.Definition.ReturnsVoid || run.Types.IsScalar(api.Method.ReturnType))
             return Value.None;
@@ -295,7 +295,7 @@ internal sealed class ExternalCalls(
         var place = api.IsStatic ? api.PlaceOf(0) ?? (api.Operation as IConversionOperation)?.Operand : api.Place;
         if (FlowTypes.IsReadOnlyView(api.Method.ReturnType) && !primary.Nodes.IsEmpty && !primary.IsMadeHere
             && (api.Method.ReturnType.Name != "ImmutableArray" || (kinds & ApiFlows.View) != 0)
-            && MemberUse.Strip(place)?.Type is { } viewed && (run.Types.IsMutable(viewed) || run.Collections.IsWritable(viewed)))
+            && MemberUse.Strip(place)?.Type is { } viewed && (run.Types.IsMutable(viewed) || ActionCollections.IsWritable(viewed)))
         {
             return primary.NodesOnly().Or(objects.SeenAs(viewed, primary, api.Operation.Syntax, state));
         }

@@ -12,6 +12,15 @@ namespace Scuttlegen.Analyzers.Tests;
 public sealed class GeneratedCallTests
 {
     [Fact]
+    public Task A_result_that_depends_on_the_runtime_is_an_error_here_too() => CheckAsync("""
+        [GossipAction] public sealed partial record Priced
+        {
+            public Priced(double price) => Price = Math.Round(price, 2); // SCUT1020
+            public double Price { get; }
+        }
+        """);
+
+    [Fact]
     public Task Decoding_runs_constructors_and_comparisons() => CheckAsync("""
         [GossipAction] public sealed partial record Booked
         {
@@ -264,6 +273,7 @@ public sealed class GeneratedCallTests
         var built = await Analysis.BuildAsync(program);
         Analysis.AssertMarked(source, built);
         Analysis.AssertMarked(source, await Analysis.RunAsync(program, analyzers: [new EffectAnalyzer()]));
-        Assert.All(built, found => Assert.Equal(DiagnosticSeverity.Warning, found.Severity));
+        Assert.All(built, found =>
+            Assert.Equal(found.Id == RuleIds.RuntimeVersion ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning, found.Severity));
     }
 }

@@ -86,14 +86,18 @@ public sealed class ActionCollectionTests
         "[GossipAction] public sealed record Sent(Crate Crate); public sealed record State(ImmutableList<Crate> Crates);",
         "s = new(s.Crates.Add(a.Crate)); // SCUT2005");
 
-    [Theory]
-    [InlineData("[LocalAction] public sealed record Sent(Crate Crate);", "a.Crate.Items.Clear(); //")]
-    [InlineData("[GossipAction] public sealed record Sent(Draft Draft);", "a.Draft.Items.Clear(); //")]
-    public Task Programs_that_earlier_releases_compiled_get_no_new_error(string action, string statement) =>
-        CheckAsync("metadata", action + "public sealed record State;", statement);
+    [Fact]
+    public Task The_list_of_a_local_action_must_not_be_changed_either() => CheckAsync(
+        "metadata",
+        "[LocalAction] public sealed record Sent(Crate Crate); public sealed record State;",
+        "a.Crate.Items.Clear(); // SCUT2002");
 
     [Fact]
-    public Task Nor_do_those_that_send_a_list_with_a_declared_codec() => CheckAsync(
+    public Task A_list_that_is_not_sent_is_not_followed_without_its_code() => CheckAsync(
+        "metadata", "[GossipAction] public sealed record Sent(Draft Draft); public sealed record State;", "a.Draft.Items.Clear(); //");
+
+    [Fact]
+    public Task Nor_is_a_list_in_a_type_with_a_declared_codec() => CheckAsync(
         "metadata",
         """
         [assembly: GossipCodec<Crate, Scuttlegen.Wire.TypeConverterCodec<Crate>>]

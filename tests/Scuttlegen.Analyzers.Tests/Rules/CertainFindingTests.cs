@@ -49,21 +49,6 @@ public sealed class CertainFindingTests
         }
     }
 
-    [Fact]
-    public async Task A_result_that_depends_on_the_runtime_is_an_error_in_unmarked_code_too()
-    {
-        const string Source = """
-            public sealed record Till(decimal Cash)
-            {
-                public Till() : this(Share(1.1)) { }
-                private static decimal Share(double part) => (decimal)part;
-            }
-            [GossipStore(typeof(Till))] public sealed partial class Tills;
-            """;
-        var found = await Analysis.RunAsync(("Test.cs", Source));
-        Assert.Equal((RuleIds.RuntimeVersion, DiagnosticSeverity.Error), found.Select(static one => (one.Id, one.Severity)).First());
-    }
-
     private static async Task<DiagnosticSeverity> SeverityAsync(string source) =>
         Assert.Single(await Analysis.RunAsync(Programs.Compile(("Test.cs", source)))).Severity;
 }
