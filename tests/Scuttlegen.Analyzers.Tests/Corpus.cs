@@ -39,7 +39,8 @@ public sealed class Corpus(ITestOutputHelper output)
     private static readonly string[] Verbs =
     [
         "add", "allocate", "bound", "break", "call", "carry", "check", "clear", "compare", "compress", "compute", "correct", "decide", "declare", "delete", "divide", "do", "draw",
-        "evaluate", "fill", "format", "give", "hash", "keep", "leave", "let", "log", "make", "mark", "measure", "name", "normalize", "pass", "put", "read", "remove", "return", "serialize",
+        "evaluate", "fill", "format", "give", "hash", "keep", "leave", "let", "log", "make", "mark", "measure", "name", "normalize",
+        "pass", "put", "read", "remove", "return", "serialize",
         "sort", "store", "take", "throw", "use", "wrap", "write",
     ];
 

@@ -1,4 +1,3 @@
-using Scuttlegen.Analyzers.Rules;
 using Scuttlegen.Analyzers.Tests.Moving;
 using Scuttlegen.Analyzers.Tests.Testing;
 using Xunit;

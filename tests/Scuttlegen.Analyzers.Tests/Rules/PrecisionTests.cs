@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Identity;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.Extensions.Logging;
-using Scuttlegen.Analyzers.Rules;
 using Scuttlegen.Analyzers.Tests.Testing;
 using Xunit;
 

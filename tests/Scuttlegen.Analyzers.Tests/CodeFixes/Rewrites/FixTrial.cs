@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CodeActions;
 using Microsoft.CodeAnalysis.CodeFixes;
-using Scuttlegen.Analyzers.Rules;
 using Scuttlegen.Analyzers.Tests.Moving;
 using Results = System.Collections.Generic.Dictionary<string, string?>;
 
