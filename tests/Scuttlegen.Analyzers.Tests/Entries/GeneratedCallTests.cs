@@ -15,7 +15,12 @@ public sealed class GeneratedCallTests
     public Task A_result_that_depends_on_the_runtime_is_an_error_here_too() => CheckAsync("""
         [GossipAction] public sealed partial record Priced
         {
-            public Priced(double price) => Price = Math.Round(price, 2); // SCUT1020
+            public Priced(double price)
+            {
+                if (Math.Round(price, 2) != price) throw new ArgumentException("Too fine."); // SCUT1020
+                Price = price;
+            }
+
             public double Price { get; }
         }
         """);
