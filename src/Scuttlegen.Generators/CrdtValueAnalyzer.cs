@@ -33,7 +33,7 @@ public sealed class CrdtValueAnalyzer : DiagnosticAnalyzer
             start.RegisterSymbolAction(type => AnalyzeStore(type, findings), SymbolKind.NamedType);
             start.RegisterCompilationEndAction(end =>
             {
-                foreach (var found in findings.AtEnd()) end.Report(found);
+                foreach (var found in findings.AtEnd()) end.ReportDiagnostic(found);
             });
         });
     }
@@ -42,18 +42,18 @@ public sealed class CrdtValueAnalyzer : DiagnosticAnalyzer
     {
         var file = context.SemanticModel.SyntaxTree;
         if (GossipGenerator.IsGenerated(file)) return;
-        foreach (var found in findings.In(file)) context.Report(found);
+        foreach (var found in findings.In(file)) context.ReportDiagnostic(found);
     }
 
     private static void AnalyzeName(SyntaxNodeAnalysisContext context)
     {
         var found = MapValues.CheckMember((SimpleNameSyntax)context.Node, context.SemanticModel, context.CancellationToken);
-        if (found is not null && !GossipGenerator.IsGenerated(context.Node.SyntaxTree)) context.Report(found);
+        if (found is not null && !GossipGenerator.IsGenerated(context.Node.SyntaxTree)) context.ReportDiagnostic(found);
     }
 
     private static void AnalyzeStore(SymbolAnalysisContext context, ValueFindings findings)
     {
         if (Attributes.Find(context.Symbol, Attributes.Store) is null) return;
-        foreach (var found in findings.OfStore((INamedTypeSymbol)context.Symbol)) context.Report(found);
+        foreach (var found in findings.OfStore((INamedTypeSymbol)context.Symbol)) context.ReportDiagnostic(found);
     }
 }

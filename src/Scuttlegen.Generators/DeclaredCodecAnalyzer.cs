@@ -27,7 +27,7 @@ public sealed class DeclaredCodecAnalyzer : DiagnosticAnalyzer
             foreach (var (type, codec, attribute) in DeclaredCodecs.Of(end.Compilation.Assembly))
             {
                 if (FindFault(type, codec, isFirst: known.Add(type)) is not { } fault) continue;
-                end.Report(Diagnostic.Create(
+                end.ReportDiagnostic(Diagnostic.Create(
                     Descriptors.UnusableCodec, Attributes.LocationOf(attribute),
                     TypeNames.Short(codec), TypeNames.Short(type), fault.Reason, fault.WayOut));
             }

@@ -80,10 +80,7 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
                 symbol =>
                 {
                     if (!owners.Contains(symbol.Symbol)) return;
-                    foreach (var diagnostic in findings.Value.At(symbol.Symbol))
-                    {
-                        if (AddedFindings.Configure(diagnostic, symbol) is { } configured) symbol.Report(configured);
-                    }
+                    foreach (var diagnostic in findings.Value.At(symbol.Symbol)) symbol.ReportDiagnostic(diagnostic);
                 },
                 SymbolKind.NamedType,
                 SymbolKind.Method);
@@ -98,7 +95,7 @@ public sealed class GossipAnalyzer : DiagnosticAnalyzer
         if (function.AttributeLists.Count == 0
             || context.SemanticModel.GetDeclaredSymbol(function, context.CancellationToken) is not IMethodSymbol symbol
             || (Attributes.Find(symbol, Attributes.Reducer) is null ? HookFindings.RuleOf(symbol) : Descriptors.InvalidReducer) is not { } rule) return;
-        context.Report(Diagnostic.Create(
+        context.ReportDiagnostic(Diagnostic.Create(
             rule, function.Identifier.GetLocation(), symbol.Name,
             "it is a local function, as all methods among top-level statements are, and generated code cannot reach it; move it into a static class"));
     }

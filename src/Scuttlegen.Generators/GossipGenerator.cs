@@ -69,7 +69,6 @@ public sealed class GossipGenerator : IIncrementalGenerator
             if (binding.Store.DispatchClass is not null)
                 Add(output, binding.Store.Declaration.HintName + DispatchSuffix, GenericDispatchEmitter.EmitExtensions(binding));
         });
-        CheckLevelOutputs.Register(context, shapes);
         RetiredKindOutputs.Register(context, shapes);
         var rights = declared.SelectMany(static (all, _) => all.LateRights);
         context.RegisterSourceOutput(rights, static (output, right) =>
@@ -85,8 +84,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
 
         // 5. The registration depends on the store and on helpers of its name, so that it stays while actions come and go.
         var registrations = stores
-            .Combine(context.AnalyzerConfigOptionsProvider)
-            .SelectMany(static (pair, _) => Registrations.Of(pair.Left, CheckLevel.Of(pair.Right)))
+            .SelectMany(static (bound, _) => Registrations.Of(bound))
             .Combine(context.CompilationProvider)
             .Select(static (pair, token) => Registrations.WithOwnHelpers(pair.Left, pair.Right, token))
             .WithTrackingName(TrackingNames.Registrations);
@@ -99,7 +97,6 @@ public sealed class GossipGenerator : IIncrementalGenerator
             Add(output, state.Declaration.HintName + CrdtStateSuffix, CrdtStateEmitter.Emit(state)));
         var rows = declared.SelectMany(static (all, _) => all.Rows).WithTrackingName(TrackingNames.Rows);
         context.RegisterSourceOutput(rows, static (output, row) => Add(output, row.Declaration.HintName + RowSuffix, RowEmitter.Emit(row)));
-        CheckLevelOutputs.Register(context, rows);
 
         // 7. What there was to see, for the analyzer of what other generators add.
         var seen = declared.Select(static (all, _) => SeenModel.Join(all.Seen)).WithTrackingName(TrackingNames.Seen);

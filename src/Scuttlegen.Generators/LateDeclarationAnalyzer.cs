@@ -39,14 +39,13 @@ public sealed class LateDeclarationAnalyzer : DiagnosticAnalyzer
         var recorded = new GeneratorView(seen, ValidTypes: []);
         if (Find(context, recorded).Count == 0) return;
         foreach (var found in Find(context, recorded.WithUnsavedEdits(context.Compilation, context.CancellationToken)))
-            context.Report(found);
+            context.ReportDiagnostic(found);
     }
 
     private static List<Diagnostic> Find(CompilationAnalysisContext context, GeneratorView view)
     {
         var found = new List<Diagnostic>();
-        var level = CheckLevel.Of(context.Options.AnalyzerConfigOptionsProvider);
-        new LateDeclarations(context.Compilation, view, level, found.Add).Find(context.CancellationToken);
+        new LateDeclarations(context.Compilation, view, found.Add).Find(context.CancellationToken);
         return found;
     }
 }

@@ -62,7 +62,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
                     symbol =>
                     {
                         if (!owners.Value.Contains(symbol.Symbol.Name)) return;
-                        foreach (var found in states.Value.At(symbol.Symbol)) symbol.Report(found);
+                        foreach (var found in states.Value.At(symbol.Symbol)) symbol.ReportDiagnostic(found);
                     },
                     SymbolKind.NamedType);
                 start.RegisterAdditionalFileAction(file => AnalyzeStates(file, released, states));
@@ -92,7 +92,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         var unshipped = contract.Unshipped?.Find(kind);
         if (actions.Value.OwnerOfLine(action, unshipped ?? shipped) is { } owner)
         {
-            context.Report(Diagnostic.Create(
+            context.ReportDiagnostic(Diagnostic.Create(
                 Descriptors.SharedKind, Locations.Of(type), declared.Type, TypeNames.InContract(owner.Facts.Type), kind, declared.Type));
             return;
         }
@@ -115,7 +115,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         var changes = LayoutComparison.Between(shipped.Layout, declared);
         foreach (var change in changes)
         {
-            context.Report(change.ToDiagnostic(Locations.Of(type, change.Path), kind, shipped.Layout.Named, layout =>
+            context.ReportDiagnostic(change.ToDiagnostic(Locations.Of(type, change.Path), kind, shipped.Layout.Named, layout =>
                 ContractLines.OfKind(kind, shipped.Layout with { Layout = (RecordNode)layout with { Word = "" } }, shipped.IsRemoved)));
         }
 
@@ -154,7 +154,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
                 var (file, removal) = contract.TracksChanges
                     ? (WireContract.UnshippedName, $"add the line {ContractLines.Removed}{text} to {WireContract.UnshippedName}")
                     : (WireContract.ShippedName, $"write {ContractLines.Removed} in front of this line");
-                context.Report(Diagnostic.Create(
+                context.ReportDiagnostic(Diagnostic.Create(
                     ContractDescriptors.UndeclaredKind, shipped.LocationOf(line.Span),
                     Properties(line.Kind, ContractLines.Removed + text).Add(FixProperties.File, file),
                     line.Kind, WayBack(line, contract, actions.Value), removal));
@@ -182,7 +182,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         if (!findings.AreStoresSound) return;
         foreach (var line in shipped.Stores.Where(line => !findings.Stores.Contains(line.Store)))
         {
-            context.Report(Diagnostic.Create(
+            context.ReportDiagnostic(Diagnostic.Create(
                 ContractDescriptors.RenamedStore, shipped.LocationOf(line.Span), line.Store, ContractText.Quote(line.Store)));
         }
     }
@@ -196,14 +196,14 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
             if (!SymbolEqualityComparer.Default.Equals(symbol, context.Symbol)) continue;
             foreach (var off in shipped.SwitchedOff(store.StoreName, findings))
             {
-                context.Report(Diagnostic.Create(
+                context.ReportDiagnostic(Diagnostic.Create(
                     ContractDescriptors.SwitchedOff, Attributes.LocationOf(attribute), store.StoreName, off.Name, off.Consequence));
             }
 
             foreach (var table in store.Tables)
             {
                 if (shipped.FindOtherRules(store, table) is not { } released) continue;
-                context.Report(Diagnostic.Create(
+                context.ReportDiagnostic(Diagnostic.Create(
                     Descriptors.ChangedTableRules, Attributes.LocationOf(attribute), table.Slice, released, table.Rules));
             }
         }
@@ -243,7 +243,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         foreach (var renamed in draws.Value.Renamed)
         {
             if (!SymbolEqualityComparer.Default.Equals(renamed.Now.Symbol, context.Symbol)) continue;
-            context.Report(Diagnostic.Create(
+            context.ReportDiagnostic(Diagnostic.Create(
                 Descriptors.RenamedDraws, context.Symbol.Locations.FirstOrDefault(), renamed.Properties,
                 $"'{renamed.Now.Method}' draws under another name than the release did", renamed.Line.Name,
                 $"keep the name with {renamed.Attribute}"));
@@ -258,7 +258,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
             var properties = ImmutableDictionary<string, string?>.Empty
                 .Add(FixProperties.Kind, ContractLines.PrintDraws(line.Store, line.Name)).Add(FixProperties.File, WireContract.ShippedName);
             var place = shipped.LocationOf(line.Span);
-            context.Report(Diagnostic.Create(Descriptors.RenamedDraws, place, properties, what, line.Name, wayOut));
+            context.ReportDiagnostic(Diagnostic.Create(Descriptors.RenamedDraws, place, properties, what, line.Name, wayOut));
         }
     }
 
@@ -269,7 +269,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
         {
             var attribute = $"[GossipStore(typeof(…), Name = {ContractText.Quote(line.Store)})]";
             var keep = $"keep the name of the store that took its place with {attribute}";
-            context.Report(Diagnostic.Create(
+            context.ReportDiagnostic(Diagnostic.Create(
                 Descriptors.UnreadableSnapshots, shipped.LocationOf(line.Span), ReleasedStates.Properties(line),
                 line.Store, "", $"no store of that name is declared any more; {keep}, or, {ReleasedStates.Removal}"));
         }
@@ -278,18 +278,18 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
     private static void ReportErrors(AdditionalFileAnalysisContext context, ContractFile file)
     {
         foreach (var (span, message) in file.Errors)
-            context.Report(Diagnostic.Create(ContractDescriptors.MalformedContract, file.LocationOf(span), message));
+            context.ReportDiagnostic(Diagnostic.Create(ContractDescriptors.MalformedContract, file.LocationOf(span), message));
     }
 
     private static bool IsSame(LayoutNode recorded, LayoutNode declared) => recorded.Print(withTypeNames: false) == declared.Print(withTypeNames: false);
 
     private static void Report(
         SymbolAnalysisContext context, DiagnosticDescriptor rule, Location? place, string kind, string? line, params object?[] arguments) =>
-        context.Report(Diagnostic.Create(rule, place, Properties(kind, line), arguments));
+        context.ReportDiagnostic(Diagnostic.Create(rule, place, Properties(kind, line), arguments));
 
     private static void Report(
         AdditionalFileAnalysisContext context, DiagnosticDescriptor rule, Location place, string kind, string? line, params object?[] arguments) =>
-        context.Report(Diagnostic.Create(rule, place, Properties(kind, line), arguments));
+        context.ReportDiagnostic(Diagnostic.Create(rule, place, Properties(kind, line), arguments));
 
     private static ImmutableDictionary<string, string?> Properties(string kind, string? line)
     {

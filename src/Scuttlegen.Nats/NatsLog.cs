@@ -71,9 +71,6 @@ internal static partial class NatsLog
     [LoggerMessage(3020, LogLevel.Debug, "The bridge at {Subject} could not send a reply")]
     public static partial void ReplyLost(this ILogger logger, Exception exception, string subject);
 
-    [LoggerMessage(3021, LogLevel.Warning, "The command {Subject} may lose data. {Problem} ScuttlegenCheckLevel 0.7 refuses this.")]
-    public static partial void CommandMayLoseData(this ILogger logger, string subject, string problem);
-
     [LoggerMessage(
         3022, LogLevel.Information, "Nats:Archive is null or empty, so the archive is on. To turn it off, set Nats:Archive to false.")]
     public static partial void ArchiveSettingIsBlank(this ILogger logger);

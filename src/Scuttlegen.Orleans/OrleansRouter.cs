@@ -52,7 +52,7 @@ internal sealed class OrleansRouter<TState> : IRoomRouter<TState>
         () => _local.DispatchAsync(room, actions, alias, cancellationToken),
         async holder =>
         {
-            var group = Array.ConvertAll(actions, action => _codec.WriteAction(action, _cluster.Logger));
+            var group = Array.ConvertAll(actions, _codec.WriteAction);
             var cause = await _cluster[holder].DispatchGroupAsync(room, group, alias, cancellationToken).ConfigureAwait(false);
             return cause is var (reason, kind, decidedBy, detail) ? Hosting.PackedCause.Unpack(reason, kind, decidedBy, detail) : null;
         },

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Scuttlegen.Hosting;
 using Scuttlegen.Runtime;
 using Scuttlegen.Wire;
@@ -46,12 +45,12 @@ internal sealed class RoomCodec<TState>
     }
 
     /// <exception cref="ArgumentException">The store does not replicate such actions.</exception>
-    public (string Kind, byte[] Bytes) WriteAction(IGossipAction action, ILogger logger)
+    public (string Kind, byte[] Bytes) WriteAction(IGossipAction action)
     {
         var kind = _table.KindOf(action);
         if (kind < 0 || kind >= _table.Kinds.Length)
             throw new ArgumentException($"The store '{_table.StoreName}' has no action '{action.GetType().Name}'.", nameof(action));
-        return (_table.Kinds[kind], new HostEncoder<TState>(_table, logger).Encode(action).Payload);
+        return (_table.Kinds[kind], new HostEncoder<TState>(_table).Encode(action).Payload);
     }
 
     /// <exception cref="IOException">This build lacks the action, or some of its members.</exception>

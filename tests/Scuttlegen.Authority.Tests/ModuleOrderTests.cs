@@ -24,7 +24,7 @@ public sealed class ModuleOrderTests : IDisposable
     public async Task In_memory()
     {
         await using var store = await EarlierStore.OpenAsync(o => _join(o) with { IsAuthority = false }, Cancel);
-        Assert.Equal($"{Common} Conditions Farewell LayoutWatch {PlainEnd}", List(store));
+        Assert.Equal($"{Common} Conditions Farewell MemoryWatch LayoutWatch {PlainEnd}", List(store));
     }
 
     [Fact]
@@ -39,14 +39,17 @@ public sealed class ModuleOrderTests : IDisposable
     public async Task With_SQLite()
     {
         await using var store = await EarlierStore.OpenAsync(o => _join(o).UseSqlite(File) with { IsAuthority = false }, Cancel);
-        Assert.Equal($"{Common} Conditions Farewell StateSaver LayoutWatch {PlainEnd}", List(store));
+        Assert.Equal($"{Common} Conditions Farewell StampOrderUnloader StateSaver MemoryWatch LayoutWatch {PlainEnd}", List(store));
     }
 
     [Fact]
     public async Task An_authority()
     {
         await using var store = await TheatreStore.OpenAsync(o => _join(o).UseSqlite(File), Cancel);
-        Assert.Equal($"{OfAuthority} StateSaver Probation LayoutWatch WaitSaver {AuthorityEnd} SameKeyNotice {Status}", List(store));
+        Assert.Equal(
+            $"{OfAuthority} ConfirmedOrderUnloader StateSaver MemoryWatch Probation LayoutWatch WaitSaver {AuthorityEnd} "
+                + $"SameKeyNotice {Status}",
+            List(store));
     }
 
     [Fact]

@@ -5,13 +5,16 @@ namespace Scuttlegen.Authority.Tests;
 /// <summary>An application's own simulation, as a user writes it.</summary>
 public sealed class SimulatingTests
 {
+    // Renaming a free seat throws.
+    private static SimulationOptions Lenient => new() { AllowsExceptions = true };
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void With_an_authority_a_closed_hall_never_changes(bool cutsLogs)
     {
         var result = Simulate.Store<TheatreStore, Theatre>(
-            actions: Act, transition: StaysClosed, seeds: 60, options: new() { CutsLogs = cutsLogs });
+            actions: Act, transition: StaysClosed, seeds: 60, options: Lenient with { CutsLogs = cutsLogs });
         Assert.Contains(result.Unapplied.Keys, static cause => cause.Contains("TheatreRules.IsOpen", StringComparison.Ordinal));
         Assert.Equal(cutsLogs, result.Events.ContainsKey("a cut"));
     }
@@ -20,7 +23,7 @@ public sealed class SimulatingTests
     public void Without_an_authority_the_simulation_finds_the_late_edit()
     {
         var failure = Assert.Throws<SimulationException>(
-            static () => Simulate.Store<EarlierStore, Theatre>(actions: Act, transition: StaysClosed));
+            static () => Simulate.Store<EarlierStore, Theatre>(actions: Act, transition: StaysClosed, options: Lenient));
         Assert.Equal(SimulationFault.Invariant, failure.Fault);
         Assert.Contains("new SimulatedNetwork<EarlierStore, Theatre>(transition: StaysClosed, ", failure.Message, StringComparison.Ordinal);
         Assert.Contains("peer 0 dispatches Closed", failure.Message, StringComparison.Ordinal);
@@ -28,7 +31,7 @@ public sealed class SimulatingTests
 
     [Fact]
     public void Actions_may_be_left_out() => Assert.Throws<SimulationException>(
-        static () => Simulate.Store<TheatreStore, Theatre>(transition: static (before, after) => after.Hall.Seats.Count == 0));
+        static () => Simulate.Store<TheatreStore, Theatre>(transition: static (_, after) => after.Hall.Seats.Count == 0, options: Lenient));
 
     [Fact]
     public void A_story_shows_both_states_and_resumes_a_restored_authority()

@@ -107,6 +107,7 @@ public sealed class SelectionTests
     {
         await using var store = await OpenAsync();
         using var rows = store.BindRows(static shop => shop.Products.ByName());
+        rows.KeepsFormValues = handlesProperties;
         var form = new Order(1, Product: 2, Spare: 2, Label: null).Edit();
         var box = hasBox ? ChooseSpare(form, rows) : null;
         if (handlesProperties) ((INotifyPropertyChanged)rows).PropertyChanged += (_, _) => Clear();

@@ -160,6 +160,7 @@ public sealed class SummaryListTests : IDisposable
         using var summaries = Bind();
         await ShowAsync(summaries, _all.Add("mill", "m").Add("yard", "b"));
         var form = new Order(1, Product: 1, Spare: null, Label: "mill").Edit();
+        summaries.KeepsFormValues = false;
         ((INotifyCollectionChanged)summaries).CollectionChanged += (_, _) => form.Label = null;
 
         await ShowAsync(summaries, _all.Remove("mill"));

@@ -99,7 +99,7 @@ internal sealed class Conversation
     /// <summary>Holds the room's key, if it has one.</summary>
     public TestCipher? NewCipher(int seed) => IsEncrypted ? new TestCipher(seed, 1) : null;
 
-    private static LedgerTable NewTable() => new() { HashesStates = true };
+    private static LedgerTable NewTable() => new() { HashesStates = true, IgnoresFailed = true };
 
     /// <summary>Lets two peers search for the place where their states part. The second one pretends to have reduced the last updates otherwise.</summary>
     private IEnumerable<byte[]> Diverge(Lab.Peer one, Lab.Peer other)

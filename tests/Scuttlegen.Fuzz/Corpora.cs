@@ -99,8 +99,8 @@ internal static class Corpora
             var encoder = new ActionEncoder<Ledger>(new LedgerTable());
             var added = new GroupPart(LedgerTable.AddedKind, "Added", new Added(12345));
             var noted = new GroupPart(LedgerTable.NotedKind, "Noted", new Noted("a note"));
-            yield return encoder.EncodeNew(new ActionGroup([added, noted]), static part => part.Action, []);
-            yield return encoder.EncodeNew(new ActionGroup([noted, added, added, noted]), static part => part.Action, []);
+            yield return encoder.EncodeNew(new ActionGroup([added, noted]), static part => part.Action);
+            yield return encoder.EncodeNew(new ActionGroup([noted, added, added, noted]), static part => part.Action);
         }
     }
 

@@ -46,12 +46,21 @@ public sealed class TimelineTests(Chromium chromium)
     {
         await using var travellers = await Travellers.MeetAsync();
         travellers.Ann.Dispatch(new ItemTaken(7, "Ann"));
-        travellers.Ann.Dispatch(new MoneyShared(0));
+        await travellers.MeetAgainAsync();
+
+        // Only Ben's late payment makes the division overflow. The goal gives the division the later stamp.
+        await travellers.HearLateAsync(
+            static ben => ben.Dispatch(new MoneyPaid(int.MinValue)),
+            static ann =>
+            {
+                ann.Dispatch(new GoalSet("The lake"));
+                ann.Dispatch(new MoneyShared(-1));
+            });
         var page = await travellers.OpenAsync(chromium);
         await Row(page, "ItemTaken").ClickAsync();
         await Expect(page.Locator("#update")).ToContainTextAsync("The guard 'TripReducers.IsFree' refuses the update.");
         await Row(page, "MoneyShared").ClickAsync();
-        await Expect(page.Locator("#update")).ToContainTextAsync("DivideByZeroException");
+        await Expect(page.Locator("#update")).ToContainTextAsync("OverflowException");
     }
 
     [Fact]

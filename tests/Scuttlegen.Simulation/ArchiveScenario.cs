@@ -244,7 +244,7 @@ internal sealed class ArchiveScenario(World world) : IAsyncDisposable
     private async Task<Site> OpenAsync(
         SimulatedProcess process, MemoryArchiveTransport transport, Func<StoreOptions, StoreOptions> configure)
     {
-        var table = new LedgerTable { IsOrderedByClock = true, HashesStates = true, Level = world.Any([0, 7]), Strangers = _strangers };
+        var table = new LedgerTable { IsOrderedByClock = true, HashesStates = true, Strangers = _strangers };
         var store = await LedgerStore.OpenAsync(Configure, table);
         _sites.Add(new Site(store, process, transport.Archive));
         return _sites[^1];

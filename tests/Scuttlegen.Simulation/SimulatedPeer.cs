@@ -151,7 +151,7 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     private long WallClock => Epoch + (long)(_world.Now + _wallClockLead).TotalMilliseconds;
 
     /// <summary>Dispatches actions as one update.</summary>
-    /// <returns>The dispatch; <see langword="null"/> if the peer is down.</returns>
+    /// <returns>The dispatch; <see langword="null"/> if the peer is down, or knows that it lacks the room key.</returns>
     public Dispatched? Dispatch(params IReadOnlyList<BoardAction> actions)
     {
         var wallClock = WallClock;
@@ -160,6 +160,13 @@ internal sealed partial class SimulatedPeer : INetworkPeer
         var group = new ActionGroup(
             [.. actions.Select(action => new GroupPart(Table.IndexOf(action.Kind), action.Kind.ToString(), action))]);
         if (group.Count > 1) _world.See("several actions as one");
+        if (Cipher is null && Options.Hosting is null && !_replica.PlainText.AllowsPlainText)
+        {
+            Assert.Throws<ActionRefusedException>(() => _replica.Dispatch(LogEntry.GroupKind, group, wallClock));
+            _world.See("an action refused as plain text");
+            return null;
+        }
+
         var stamp = _replica.Dispatch(LogEntry.GroupKind, group, wallClock);
         var dispatched = new Dispatched(this, _replica.WrittenCount, actions, stamp, Math.Max(0, wallClock), Table.ApplicationVersion);
         if (_world.IsTraced) _world.Trace($"{this} dispatches {group} as {stamp.Time}");
@@ -234,6 +241,7 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     public Replica<Board> Load(Random random, Func<ulong> newIncarnation)
     {
         var replica = CreateReplica(random, newIncarnation);
+        CarelessAuthors<Board>.Allow(replica);
         if (NotesCrashes && replica.Authority is { } authority)
             replica.With(Sync.Probation.LoadAsync(authority, Disk.Values, NullLogger.Instance, default).AsTask().GetAwaiter().GetResult());
         if (replica.Authority?.Confirmer.Probation is not null) _world.See("an authority on probation");

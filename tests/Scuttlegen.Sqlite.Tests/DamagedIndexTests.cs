@@ -202,5 +202,5 @@ public sealed class DamagedIndexTests : IAsyncLifetime
             var options = o.AllowUnsigned().UseTransport(_network.Connect()) with { LoggerFactory = _log };
             return storage is SqliteFeedStorage file ? options.UseSqlite(file) : options with { StorageFactory = _ => storage };
         },
-        new LedgerTable { HashesStates = true, RulesHash = "1", Level = 8 });
+        new LedgerTable { HashesStates = true, RulesHash = "1" });
 }

@@ -154,7 +154,7 @@ public sealed class DiskSpaceTests : IDisposable
     }
 
     private ValueTask<LedgerStore> OpenAsync(Func<StoreOptions, StoreOptions> configure) => LedgerStore.OpenAsync(
-        o => configure(o with { LoggerFactory = _log }), new LedgerTable { HashesStates = true, RulesHash = "1", Level = 8 });
+        o => configure(o with { LoggerFactory = _log }), new LedgerTable { HashesStates = true, RulesHash = "1" });
 
     /// <summary>A store that takes the steps in their order.</summary>
     private sealed class Life(DiskSpaceTests test, SmallDisk disk, SqliteFeedStorage storage)

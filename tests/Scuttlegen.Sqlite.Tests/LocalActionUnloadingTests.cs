@@ -33,8 +33,6 @@ public sealed partial class WalkStore
 
     private sealed class UnloadingTable : GossipTableCode
     {
-        public override int CheckLevel => 8;
-
         public override string Rules => nameof(Step);
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Scuttlegen.Sync;
 using Scuttlegen.Tests;
 
@@ -19,18 +20,16 @@ public sealed class UnloadingTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Theory]
-    [InlineData(7)]
-    [InlineData(8)]
-    public async Task Only_at_its_level_a_running_store_frees_old_updates(int level)
+    [Fact]
+    public async Task A_running_store_frees_old_updates()
     {
         History<Ledger> history;
-        await using (var store = await OpenAsync(level))
+        await using (var store = await OpenAsync())
         {
             await WriteAsync(store, Long);
             var (updates, bytes) = CountLoaded(store);
-            Assert.Equal(level == 8, updates < Threshold + (2 * Recent));
-            Assert.Equal(level == 8, bytes < store.Statistics.LogBytes / 2);
+            Assert.InRange(updates, 0, Threshold + (2 * Recent) - 1);
+            Assert.InRange(bytes, 0, (store.Statistics.LogBytes / 2) - 1);
             history = store.History;
         }
 
@@ -42,9 +41,44 @@ public sealed class UnloadingTests : IDisposable
     }
 
     [Fact]
+    public async Task A_keeper_frees_old_updates_and_still_relays_them()
+    {
+        var link = _network.Connect();
+        link.Disconnect();
+        await using var laptop = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(link));
+        laptop.Dispatch(new Multiplied(7));
+        await using (var keeper = await KeepAsync())
+        {
+            await using (var ann = await LedgerStore.OpenAsync(Connect))
+            {
+                await WriteAsync(ann, Long);
+                await ann.Sync.WhenUpToDateAsync(Cancel);
+                await Eventually.Holds(() => keeper.Statistics.Updates == Long && CountLoadedBy(keeper) < Threshold + (2 * Recent));
+            }
+
+            // The laptop's update sorts before nearly all that the keeper has freed.
+            link.Reconnect();
+            await Eventually.Holds(() => laptop.Statistics.Updates + keeper.Statistics.Updates == 2 * (Long + 1));
+            await laptop.Sync.WhenUpToDateAsync(Cancel);
+            link.Disconnect();
+        }
+
+        await using var restarted = await KeepAsync();
+        await using var ben = await LedgerStore.OpenAsync(Connect);
+        await ben.Sync.WhenFirstSyncedAsync(Cancel);
+        Assert.Equal(laptop.History, ben.History);
+        Assert.InRange(CountLoadedBy(restarted), 0, 2 * Recent);
+        Assert.Empty(restarted.Health.Problems);
+
+        ValueTask<StoreKeeper> KeepAsync() => StoreKeeper.OpenAsync(new LedgerTable().StoreName, o => Connect(o).UseSqlite(Log), Cancel);
+
+        static int CountLoadedBy(StoreKeeper keeper) => DriverOf(keeper).Access.Read(static replica => replica.Parts.Timeline.LoadedCount);
+    }
+
+    [Fact]
     public async Task Large_updates_are_freed_by_their_size()
     {
-        await using var store = await OpenAsync(level: 8);
+        await using var store = await OpenAsync();
         for (var i = 0; i < 400; i++)
         {
             store.Dispatch(new Noted(new string('x', 30_000)));
@@ -60,15 +94,15 @@ public sealed class UnloadingTests : IDisposable
     [InlineData("old")]
     public async Task An_opening_without_a_recent_state_keeps_no_updates(string state)
     {
-        await using (var first = await OpenAsync(level: 7)) await WriteAsync(first, 2000);
+        await using (var first = await OpenAsync()) await WriteAsync(first, 2000);
         File.Copy(Log + "-state", Log + "-old");
-        await using (var second = await OpenAsync(level: 7)) await WriteAsync(second, Long);
+        await using (var second = await OpenAsync()) await WriteAsync(second, Long);
         File.Delete(Log + "-state");
         if (state == "old") File.Move(Log + "-old", Log + "-state");
 
         var progress = new Shares();
         _decoded = 0;
-        await using var store = await OpenAsync(level: 8, o => o with { OpeningProgress = progress });
+        await using var store = await OpenAsync(o => o with { OpeningProgress = progress });
 
         Assert.Equal((0, ValueAfter(Long)), (CountLoaded(store).Updates, store.State.Value));
         Assert.InRange(_decoded, Long - 2000, state == "old" ? Long - 1 : Long);
@@ -79,14 +113,13 @@ public sealed class UnloadingTests : IDisposable
     }
 
     [Theory]
-    [InlineData(0, 1000)]
-    [InlineData(0, 10_000)]
-    [InlineData(8, 10_000)]
-    public async Task A_late_update_after_a_restart_replays_little(int level, int lateness)
+    [InlineData(1000)]
+    [InlineData(10_000)]
+    public async Task A_late_update_after_a_restart_replays_little(int lateness)
     {
         var link = _network.Connect();
         await using var ben = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(link));
-        await using (var before = await OpenAsync(level, Connect))
+        await using (var before = await OpenAsync(Connect))
         {
             await WriteAsync(before, Long - lateness);
             await Eventually.Holds(() => ben.Statistics.Updates == Long - lateness);
@@ -96,7 +129,7 @@ public sealed class UnloadingTests : IDisposable
         }
 
         File.Copy(Log + "-state", Log + "-before");
-        await using (var ann = await OpenAsync(level, Connect))
+        await using (var ann = await OpenAsync(Connect))
         {
             link.Reconnect();
             await Eventually.Holds(() => ann.Statistics.Updates + ben.Statistics.Updates == 2 * (Long + 1));
@@ -107,7 +140,7 @@ public sealed class UnloadingTests : IDisposable
         // As after a crash: the late update is stored, but not in the saved state.
         File.Move(Log + "-before", Log + "-state", overwrite: true);
         _decoded = 0;
-        await using var again = await OpenAsync(level);
+        await using var again = await OpenAsync();
         Assert.Equal(ben.State.Value, again.State.Value);
         Assert.InRange(_decoded, lateness, Long / 2);
     }
@@ -118,12 +151,12 @@ public sealed class UnloadingTests : IDisposable
     {
         const int Singles = 17_000;
         await AppendSinglesAsync(Singles);
-        await using (var first = await OpenAsync(level: 8)) await WriteAsync(first, Long);
+        await using (var first = await OpenAsync()) await WriteAsync(first, Long);
         var (link, arrived) = (_network.Connect(), new ConcurrentQueue<object?>());
         link.Disconnect();
         await using var laptop = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(link));
         await using var witness = await LedgerStore.OpenAsync(Connect);
-        await using var store = await OpenAsync(level: 8, Connect);
+        await using var store = await OpenAsync(Connect);
         using var subscription = store.SubscribeToUpdates(update => arrived.Enqueue(update.Action));
         await store.Sync.WhenUpToDateAsync(Cancel);
         laptop.Dispatch(new Multiplied(7));
@@ -136,13 +169,11 @@ public sealed class UnloadingTests : IDisposable
         Assert.Equal(witness.History, store.History);
     }
 
-    [Theory]
-    [InlineData(8)]
-    [InlineData(9)]
-    public async Task Only_at_its_level_a_store_with_an_authority_frees_old_updates_and_otherwise_says_so(int level)
+    [Fact]
+    public async Task A_store_with_an_authority_frees_old_updates()
     {
         using var log = new LogRecorder();
-        var table = new LedgerTable { Level = level, WithAuthority = true, HashesStates = true, RulesHash = "1" };
+        var table = new LedgerTable { WithAuthority = true, HashesStates = true, RulesHash = "1" };
         var arrived = new ConcurrentQueue<object?>();
         await using (var authority = await LedgerStore.OpenAsync(o => Configure(o) with { LoggerFactory = log }, table))
         {
@@ -156,11 +187,10 @@ public sealed class UnloadingTests : IDisposable
                 await Eventually.Holds(() => device.History.ConfirmedCount == count && arrived.Count == count);
             }
 
-            await Eventually.Holds(() => CountLoaded(authority).Updates < 1000 == (level == 9));
+            await Eventually.Holds(() => CountLoaded(authority).Updates < 1000);
             Assert.Equal(device.History, authority.History);
             Assert.Equal(ValueAfter(3001), authority.History.StateAt(device.History[3000].Stamp).Value);
-            var reminders = log.Warnings.Count(static text => text.Contains("CheckLevel to 0.9", StringComparison.Ordinal));
-            Assert.Equal(level == 8 ? 1 : 0, reminders);
+            Assert.Empty(log.Warnings);
         }
 
         Assert.Equal(Enumerable.Range(0, 6000).Select(ActionAt), arrived);
@@ -171,7 +201,7 @@ public sealed class UnloadingTests : IDisposable
     [Fact]
     public async Task An_authority_opens_a_long_log_without_a_saved_state_and_keeps_little()
     {
-        var table = new LedgerTable { Level = 9, WithAuthority = true, HashesStates = true, RulesHash = "1" };
+        var table = new LedgerTable { WithAuthority = true, HashesStates = true, RulesHash = "1" };
         await using (var first = await LedgerStore.OpenAsync(Configure, table))
         {
             for (var i = 0; i < 300; i++) first.Dispatch(new Noted(new string('x', 20_000)));
@@ -193,10 +223,10 @@ public sealed class UnloadingTests : IDisposable
     [Fact]
     public async Task An_opening_that_finds_a_very_late_update_keeps_no_updates()
     {
-        await using (var first = await OpenAsync(level: 8)) await WriteAsync(first, Long);
+        await using (var first = await OpenAsync()) await WriteAsync(first, Long);
         await AppendWritersAsync(writers: 1, updatesOfEach: 1);
 
-        await using var store = await OpenAsync(level: 8);
+        await using var store = await OpenAsync();
 
         Assert.Equal((0, Long + 1), (CountLoaded(store).Updates, store.History.Count));
         Assert.Equal(store.History.WithStates().Last().State.Value, store.State.Value);
@@ -209,7 +239,7 @@ public sealed class UnloadingTests : IDisposable
         await AppendWritersAsync(Writers, UpdatesOfEach);
         var decodedAt = new List<int>();
 
-        await using var store = await OpenAsync(level: 8, o => o with { OpeningProgress = new Each(() => decodedAt.Add(_decoded)) });
+        await using var store = await OpenAsync(o => o with { OpeningProgress = new Each(() => decodedAt.Add(_decoded)) });
 
         Assert.Equal((0, 1L + (Writers * UpdatesOfEach)), (CountLoaded(store).Updates, store.State.Value));
         Assert.InRange(decodedAt.First(static count => count > 0), 1, 4 * UpdatesOfEach);
@@ -220,9 +250,9 @@ public sealed class UnloadingTests : IDisposable
     {
         const int Forked = 80_000, CutOff = 100, All = Long + 1;
         await using var ben = await LedgerStore.OpenAsync(Connect);
-        await using (var first = await OpenAsync(level: 8)) await WriteAsync(first, Forked);
+        await using (var first = await OpenAsync()) await WriteAsync(first, Forked);
         var backup = _folder.Snapshot(Log, "backup.db");
-        await using (var original = await OpenAsync(level: 8, Connect))
+        await using (var original = await OpenAsync(Connect))
         {
             await WriteAsync(original, Forked + CutOff);
             await Eventually.Holds(() => ben.Statistics.Updates == Forked + CutOff);
@@ -231,9 +261,9 @@ public sealed class UnloadingTests : IDisposable
         // The store does not recognise the backup, and uses a sequence again. Its first feed, with most of the log, is then frozen.
         File.Move(backup, Log, overwrite: true);
         _folder.ForgetHome(Log);
-        await using (var offline = await OpenAsync(level: 8)) offline.Dispatch(new Multiplied(7));
+        await using (var offline = await OpenAsync()) offline.Dispatch(new Multiplied(7));
         ulong evidence;
-        await using (var restored = await OpenAsync(level: 8, Connect))
+        await using (var restored = await OpenAsync(Connect))
         {
             await Eventually.Holds(() => restored.Statistics.Updates == Forked + CutOff + 1);
             Assert.InRange(restored.Statistics.UpdatesReplayed, 0, 4 * Recent);
@@ -251,7 +281,7 @@ public sealed class UnloadingTests : IDisposable
         async Task ReopenAsync(int mostDecoded)
         {
             _decoded = 0;
-            await using var again = await OpenAsync(level: 8);
+            await using var again = await OpenAsync();
             Assert.InRange(_decoded, 0, mostDecoded);
             Assert.Equal((0, ben.State.Value), (CountLoaded(again).Updates, again.State.Value));
             Assert.Equal(ben.History, again.History);
@@ -268,8 +298,6 @@ public sealed class UnloadingTests : IDisposable
         var (arrived, foldsOfFirst) = (new ConcurrentQueue<object?>(), 0);
         var table = new LedgerTable
         {
-            Level = 8,
-
             // The second fold is that of the search for new updates.
             Folding = action =>
             {
@@ -311,11 +339,14 @@ public sealed class UnloadingTests : IDisposable
         };
         await using (var store = await LedgerStore.OpenAsync(o => o.UseSqlite(Log), table)) await WriteAsync(store, 3 * Recent);
 
-        await using var again = await OpenAsync(level: 0);
+        await using var again = await OpenAsync();
         Assert.InRange(written, failsFrom, int.MaxValue);
         Assert.Equal(0, CountLoaded(again).Updates);
         Assert.Equal(0, again.History.CheckpointBefore((3 * Recent) - 1).Position);
     }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_driver")]
+    private static extern ref readonly StoreDriver<KeeperTable.NoState> DriverOf(StoreKeeper keeper);
 
     private static object ActionAt(int index) => index % 1000 == 0 ? new Multiplied(3) : new Added(index);
 
@@ -376,9 +407,9 @@ public sealed class UnloadingTests : IDisposable
 
     private StoreOptions Connect(StoreOptions options) => options.AllowUnsigned().UseTransport(_network.Connect());
 
-    private ValueTask<LedgerStore> OpenAsync(int level, Func<StoreOptions, StoreOptions>? configure = null) => LedgerStore.OpenAsync(
+    private ValueTask<LedgerStore> OpenAsync(Func<StoreOptions, StoreOptions>? configure = null) => LedgerStore.OpenAsync(
         o => (configure?.Invoke(o) ?? o).UseSqlite(Log),
-        new LedgerTable { Level = level, HashesStates = true, RulesHash = "1", Reading = _ => Interlocked.Increment(ref _decoded) });
+        new LedgerTable { HashesStates = true, RulesHash = "1", Reading = _ => Interlocked.Increment(ref _decoded) });
 
     private sealed class Each(Action reported) : IProgress<double>
     {

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.Json;
 using ReleaseProgram;
+using Scuttlegen.Sync;
 using Scuttlegen.Tool.Serving;
 
 namespace Scuttlegen.Tool.Tests;
@@ -55,6 +56,26 @@ public sealed class ServeTests : IDisposable
         await using var ann = await OpenAsync(1, released, Dial(restarted));
         await Eventually.Holds(() => ann.State.Cards.Any(static card => card.Title == "From Ben"));
         Assert.Equal(12, ann.History.Count);
+    }
+
+    /// <summary>The updates have more bytes than a keeper holds in memory, so it reads most of them from its file.</summary>
+    [Fact]
+    public async Task A_new_peer_gets_the_updates_that_the_server_has_freed()
+    {
+        const int Cards = 400;
+        await using var server = await StartAsync(new KeptStore { Name = "board" });
+        await using (var ann = await OpenAsync(1, _place["ann.db"], Dial(server)))
+        {
+            for (var i = 0; i < Cards; i++) await ann.DispatchAsync(new CardAdded(new string('x', 30_000)), Cancel);
+            await ann.Sync.WhenUpToDateAsync(Cancel);
+            await HasAsync(server, Cards);
+        }
+
+        await using var ben = await OpenAsync(3, _place["ben.db"], Dial(server));
+        await ben.Sync.WhenFirstSyncedAsync(Cancel);
+
+        Assert.Equal(Cards, ben.History.Count);
+        Assert.Empty(server.Stores[0].Keeper.Health.Problems);
     }
 
     [Fact]

@@ -49,7 +49,7 @@ internal sealed class GrowthFigures(string folder)
 
     /// <summary>Opens the store with the key of a name, and unless it is to stay in memory, with the log of that name.</summary>
     public ValueTask<PollStore> OpenAsync(string name, Func<StoreOptions, StoreOptions>? configure = null, bool isStored = true) =>
-        PollStore.OpenAtLevel8Async(options =>
+        PollStore.OpenSavingAsync(options =>
         {
             options = options.UseEd25519(PathOf($"{name}.key")) with { LoggerFactory = NullLoggerFactory.Instance };
             if (isStored) options = options.UseSqlite(PathOf($"{name}.db"));

@@ -22,8 +22,8 @@ public sealed partial class PollStore
         LastVote = poll.LastVote.Set(context.Timestamp, context),
     };
 
-    internal static async ValueTask<PollStore> OpenAtLevel8Async(Func<StoreOptions, StoreOptions> configure) =>
-        new(await OpenStore<Poll>.OpenAsync(new Level8Table(), configure, CancellationToken.None));
+    internal static async ValueTask<PollStore> OpenSavingAsync(Func<StoreOptions, StoreOptions> configure) =>
+        new(await OpenStore<Poll>.OpenAsync(new SavingTable(), configure, CancellationToken.None));
 
     /// <summary>Votes, and waits for the disk and the archive after each group of votes.</summary>
     internal async Task VoteAsync(int votes, int together, string name = "ann")
@@ -42,11 +42,9 @@ public sealed partial class PollStore
         if (State.Votes.Value < (ulong)votes) await arrived.Task;
     }
 
-#pragma warning disable ScuttlegenGenerated // The generator writes this for ScuttlegenCheckLevel, which would hold for the whole project.
-    private sealed class Level8Table : GossipTableCode
+#pragma warning disable ScuttlegenGenerated // This table names its own rules, so that states are saved for them.
+    private sealed class SavingTable : GossipTableCode
     {
-        public override int CheckLevel => 8;
-
         public override string Rules => nameof(Vote);
     }
 }

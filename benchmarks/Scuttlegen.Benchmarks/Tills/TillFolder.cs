@@ -36,7 +36,7 @@ internal sealed class TillFolder(string folder, int sales, int together)
     public ValueTask<TillStore> OpenAsync(
         string name, Func<StoreOptions, StoreOptions>? configure = null, string rules = "first", bool hasAuthority = false)
     {
-        return TillStore.OpenAtLevel9Async(Configure, rules, hasAuthority);
+        return TillStore.OpenSavingAsync(Configure, rules, hasAuthority);
 
         StoreOptions Configure(StoreOptions options)
         {

@@ -31,9 +31,9 @@ public sealed partial class TillStore
     /// <param name="configure">Sets the options.</param>
     /// <param name="rules">Stands for the code of the reducers. A state that was saved with other rules is outdated.</param>
     /// <param name="hasAuthority">Whether the store has an authority.</param>
-    internal static async ValueTask<TillStore> OpenAtLevel9Async(
+    internal static async ValueTask<TillStore> OpenSavingAsync(
         Func<StoreOptions, StoreOptions> configure, string rules, bool hasAuthority) =>
-        new(await OpenStore<Till>.OpenAsync(new Level9Table(rules, hasAuthority), configure, CancellationToken.None));
+        new(await OpenStore<Till>.OpenAsync(new SavingTable(rules, hasAuthority), configure, CancellationToken.None));
 
     internal async Task WhenSalesAsync(long sales)
     {
@@ -42,11 +42,9 @@ public sealed partial class TillStore
         if (State.Sales < sales) await arrived.Task;
     }
 
-#pragma warning disable ScuttlegenGenerated // The generator writes this for ScuttlegenCheckLevel, which would hold for the whole project.
-    private sealed class Level9Table(string rules, bool hasAuthority) : GossipTableCode
+#pragma warning disable ScuttlegenGenerated // This table names its own rules, so that states are saved for them.
+    private sealed class SavingTable(string rules, bool hasAuthority) : GossipTableCode
     {
-        public override int CheckLevel => 9;
-
         public override string Rules => rules;
 
         public override bool HasAuthority => hasAuthority;

@@ -3,8 +3,8 @@ using Scuttlegen.Crdt;
 namespace Scuttlegen.Extensions;
 
 /// <summary>
-/// Lets each write to a CRDT take the reducer's context, as in <c>Add(tag, context)</c>, and lets maps be read like dictionaries. Check
-/// level 0.8 imports this namespace.
+/// Lets each write to a CRDT take the reducer's context, as in <c>Add(tag, context)</c>, and lets maps be read like dictionaries. The
+/// package imports this namespace.
 /// </summary>
 /// <remarks>
 /// <para>

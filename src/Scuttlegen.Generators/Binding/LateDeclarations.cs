@@ -8,7 +8,7 @@ using Scuttlegen.Generators.Rules;
 namespace Scuttlegen.Generators.Binding;
 
 /// <summary>Finds what the generator did not see: marked types and methods, and data of what they hold.</summary>
-internal sealed class LateDeclarations(Compilation compilation, GeneratorView view, int level, Action<Diagnostic> report)
+internal sealed class LateDeclarations(Compilation compilation, GeneratorView view, Action<Diagnostic> report)
 {
     private const string OwnProject = "in a project of its own, which this one refers to";
 
@@ -208,9 +208,6 @@ internal sealed class LateDeclarations(Compilation compilation, GeneratorView vi
     /// <summary>Reports a store whose initial state is there now, although the generator has missed it.</summary>
     private void CompareInitial(ITypeSymbol state, INamedTypeSymbol store, AttributeData attribute)
     {
-        // Below this level, a project that never uses such a store must still build.
-        if (level < 7) return;
-
         if (view.ValidTypes.Contains(TypeNames.InCode(store)) || InitialStates.Find(state, store, compilation) is null) return;
         var wasMissing = Outlines.Reasons.DeclaredIn(store)?.Contains(RuleIds.MissingInitialState) == true;
         if (!wasMissing && !MayHaveBegunWithDefaults(state, store)) return;

@@ -1,16 +1,15 @@
 using Microsoft.CodeAnalysis;
 using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
-using Scuttlegen.Generators.Outlines;
 
 namespace Scuttlegen.Generators.Binding;
 
 /// <summary>Names the registrations of stores: nested stores by the types around them too, joined so that no two of one namespace have one name.</summary>
 internal static class Registrations
 {
-    public static IEnumerable<RegistrationModel> Of(BoundStores bound, int level)
+    public static IEnumerable<RegistrationModel> Of(BoundStores bound)
     {
-        var outlines = OutlineOutputs.Emitted(bound.Faults.Outlines, level).Where(static store => !store.TakenNames.Contains("OpenAsync"));
+        var outlines = bound.Faults.Outlines.Where(static store => !store.TakenNames.Contains("OpenAsync"));
         var stores = bound.Bindings.Select(static binding => binding.Store)
             .Select(static store => new { store.Declaration, store.Type, store.NameParts, store.Registration })
             .Concat(outlines.Select(static store => new { store.Declaration, store.Type, store.NameParts, store.Registration }))

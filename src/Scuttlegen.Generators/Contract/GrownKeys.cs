@@ -31,7 +31,7 @@ internal static class GrownKeys
                 var type = record.Describe();
                 if (!holders.Contains(type) || !reported.Add((type, member.Key))) continue;
                 var place = FindMember(context.Compilation, type, member.Key) ?? Locations.Of(owner);
-                context.Report(Diagnostic.Create(ContractDescriptors.GrownKey, place, member.Key, type, holders[type].First()));
+                context.ReportDiagnostic(Diagnostic.Create(ContractDescriptors.GrownKey, place, member.Key, type, holders[type].First()));
             }
         }
     }

@@ -34,7 +34,7 @@ public sealed class DrawAnalyzer : DiagnosticAnalyzer
         var project = new ProjectDraws(compilation, context.CancellationToken);
         var shipped = WireContract.Of(context.Options.AdditionalFiles, context.CancellationToken)?.Shipped;
         var changes = new ReleasedCalls(project, shipped).FindChanges();
-        foreach (var found in FindSharedNames(project).Concat(changes).Distinct()) context.Report(found);
+        foreach (var found in FindSharedNames(project).Concat(changes).Distinct()) context.ReportDiagnostic(found);
     }
 
     private static IEnumerable<Diagnostic> FindSharedNames(ProjectDraws project) =>

@@ -41,7 +41,7 @@ internal static class RegistrationEmitter
 
     /// <summary>
     /// These overloads must take no call from another method, also in projects that the generator does not see. The compiler searches the
-    /// check level's import last, and there it prefers any method of <c>IServiceCollection</c> to one of a list.
+    /// package's import last, and there it prefers any method of <c>IServiceCollection</c> to one of a list.
     /// </summary>
     private static void EmitShortForms(IndentedWriter writer, RegistrationModel store)
     {

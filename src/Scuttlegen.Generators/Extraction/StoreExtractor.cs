@@ -119,7 +119,7 @@ internal static class StoreExtractor
         && (parent.SpecialType == SpecialType.System_Object || IsStoreOf(parent, state));
 
     /// <summary>Whether the state is less accessible than its store.</summary>
-    public static bool HidesState(INamedTypeSymbol store, ITypeSymbol state) =>
+    private static bool HidesState(INamedTypeSymbol store, ITypeSymbol state) =>
         !TypeNames.IsInternal(state) || (TypeNames.IsPublic(store) && !TypeNames.IsPublic(state));
 
     public static bool CanBeState(ITypeSymbol state) =>
@@ -137,7 +137,7 @@ internal static class StoreExtractor
         where member is not IMethodSymbol { Arity: > 0 }
         select (new OwnMember(name, member is IMethodSymbol method ? method.Parameters.Select(p => TypeNames.InSignature(p.Type)).ToEquatableArray() : null), member);
 
-    public static bool DeclaresConstructor(INamedTypeSymbol store) => store.InstanceConstructors.Any(c =>
+    private static bool DeclaresConstructor(INamedTypeSymbol store) => store.InstanceConstructors.Any(c =>
         c.DeclaringSyntaxReferences.Any(r => !IsGenerated(r) && r.GetSyntax() is ConstructorDeclarationSyntax or ClassDeclarationSyntax { ParameterList: not null }));
 
     // The analyzer sees the constructor that the generator made.

@@ -27,7 +27,6 @@ internal static class OutlineExtractor
         {
             CanDerive = canDerive,
             LibraryErrors = LibraryErrors.Of(state, store, compilation),
-            FailsBuild = !IsPartial(store) || StoreExtractor.DeclaresConstructor(store) || StoreExtractor.HidesState(store, state),
             TakenNames = StoreMembers.Where(name => store.Name == name || store.GetMembers(name).Any(ClashesInStore)).ToEquatableArray(),
         };
     }
@@ -56,7 +55,6 @@ internal static class OutlineExtractor
         return new CrdtOutline(TypeNames.Declaration(state), TypeNames.InCode(state), members)
         {
             Reason = reason ?? $"'{state.Name}.{refused}' cannot be part of a [CrdtState]. Build with the analyzers to see why.",
-            FailsBuild = !IsPartial(state),
             TakenNames = taken,
         };
     }

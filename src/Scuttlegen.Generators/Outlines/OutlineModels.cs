@@ -29,9 +29,6 @@ internal abstract record Outline(DeclarationModel Declaration, string Type)
 {
     public string Reason { get; init; } = "";
 
-    /// <summary>Whether the compiler reports the mistake too, once the outline exists. An example is a missing <c>partial</c>.</summary>
-    public bool FailsBuild { get; init; }
-
     /// <summary>The names of generated members that the user's own members have taken.</summary>
     public EquatableArray<string> TakenNames { get; init; }
 }

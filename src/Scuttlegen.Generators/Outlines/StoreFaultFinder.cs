@@ -48,7 +48,7 @@ internal sealed class StoreFaultFinder
 
         // The store's code would call the members that such a state lacks.
         var bareStates = _declared.Omitted.CrdtStates
-            .Where(state => state.Outline is not { FailsBuild: false } && states.Contains(state.Types[0]))
+            .Where(state => state.Outline is null && states.Contains(state.Types[0]))
             .ToList();
         var byCause = problems.Where(problem => !BelongsToAnotherStore(problem))
             .ToLookup(static problem => problem.RuleId == RuleIds.StoreWithoutReducers, Describe);

@@ -29,15 +29,13 @@ internal static class StoreOutlineEmitter
         return Boilerplate.End(writer, store.Declaration);
     }
 
-    /// <summary>Below check level 0.7 the store still runs, so it gets no method that could take a valid call from another one.</summary>
-    public static string Emit(IncompleteStore incomplete, int level)
+    /// <summary>Keeps a store that lacks some of its rules from opening, and adds the methods for its missing actions.</summary>
+    public static string Emit(IncompleteStore incomplete)
     {
         var store = incomplete.Store;
         var reason = $"The store '{store.StoreName}' was built despite an error, so it lacks some of its rules. {incomplete.Reason}";
         var writer = Boilerplate.Begin(store.Declaration).Open($"private sealed partial class {store.TableClass}");
-        if (level >= 7) writer.Line($"public {store.TableClass}() => {Reasons.Throw(reason)}");
-        else writer.Line($"public override string BuildError => {TableEmitter.Literal(reason)};");
-        writer.Close();
+        writer.Line($"public {store.TableClass}() => {Reasons.Throw(reason)}").Close();
 
         foreach (var action in incomplete.Missing)
         {

@@ -11,7 +11,7 @@ internal static partial class Descriptors
         "'{0}' would not reach other peers: {1}; {2}",
         "Each member of an action must have the same value after it is serialized and read back.");
 
-    public static readonly DiagnosticDescriptor IncompleteLayout = Warning(
+    public static readonly DiagnosticDescriptor IncompleteLayout = Error(
         RuleIds.IncompleteLayout, Wire,
         "Type of another project loses data when it is serialized",
         "'{0}' may not be read back as it was: {1}; {2}",

@@ -17,11 +17,11 @@ internal static partial class Descriptors
         "The store does not enforce {0} of '{1}', because {2}: {3}",
         "Most validation attributes of a row become guards. Any other rule can be passed by a device that does not use your form.");
 
-    public static readonly DiagnosticDescriptor HiddenIndex = AddedFindings.Of(
+    public static readonly DiagnosticDescriptor HiddenIndex = ErrorOf(
         InvalidTable,
         "The index '{0}' of '{1}' is named like a method of Table, which runs instead if the arguments fit: set another Name");
 
-    public static readonly DiagnosticDescriptor MisplacedValidation = AddedFindings.Of(UncheckedValidation);
+    public static readonly DiagnosticDescriptor MisplacedValidation = ErrorOf(UncheckedValidation);
 
     public static readonly DiagnosticDescriptor InvalidRights = Error(
         RuleIds.InvalidRights, Usage,

@@ -164,6 +164,11 @@ internal static partial class Descriptors
     private static DiagnosticDescriptor Error(string id, string category, string title, string message, string description) =>
         Create(id, category, DiagnosticSeverity.Error, title, message, description);
 
+    /// <summary>A case of a rule that is an error, and may have a message of its own.</summary>
+    private static DiagnosticDescriptor ErrorOf(DiagnosticDescriptor rule, string? message = null) => new(
+        rule.Id, rule.Title, message ?? rule.MessageFormat, rule.Category, DiagnosticSeverity.Error, isEnabledByDefault: true,
+        rule.Description, rule.HelpLinkUri);
+
     private static DiagnosticDescriptor Warning(string id, string category, string title, string message, string description) =>
         Create(id, category, DiagnosticSeverity.Warning, title, message, description);
 

@@ -33,7 +33,7 @@ public sealed class UnmarkedMethodAnalyzer : DiagnosticAnalyzer
         if (MissingAttributeOf(method) is not { } attribute || !IsBesideReducers(method) || IsUsed(method, context))
             return;
 
-        context.Report(Diagnostic.Create(
+        context.ReportDiagnostic(Diagnostic.Create(
             Descriptors.UnmarkedMethod, declaration.Identifier.GetLocation(), method.Name, method.Parameters[1].Type.Name, attribute));
     }
 

@@ -45,7 +45,7 @@ public sealed class UnreducedDispatchAnalyzer : DiagnosticAnalyzer
         if (IsGeneratedFor(action, store) || HasReducerInSource(action, state, context))
             return;
 
-        context.Report(
+        context.ReportDiagnostic(
             Diagnostic.Create(Descriptors.UnreducedDispatch, value.GetLocation(), store.Name, TypeNames.Short(action), advice));
     }
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -19,21 +18,17 @@ internal sealed class CommandEndpoint<TState>(
     : Endpoint($"do-{name}", subjects.Do + name)
 {
     private readonly byte[] _name = Encoding.ASCII.GetBytes($"{name} ");
-    private readonly ConcurrentDictionary<string, bool> _warnings = [];
     private string? _lastRefusal;
 
-    private bool IsStrict => store.CheckLevel >= 7;
-
-    /// <summary>Reports the members that JSON cannot set.</summary>
-    /// <exception cref="ArgumentException">There are such members, and the store has the check level 0.7.</exception>
+    /// <summary>Refuses the members that JSON cannot set.</summary>
+    /// <exception cref="ArgumentException">There are such members.</exception>
     public void CheckType()
     {
         var members = string.Join(", ", UnsettableMembers.Of(command.Request));
         if (members.Length == 0) return;
         var problem = $"JSON cannot set {members}. Use public properties with set or init, or parameters of a [JsonConstructor]. "
             + "Fields and tuples need IncludeFields. Mark a member that clients never set with [JsonIgnore].";
-        if (IsStrict) throw new ArgumentException($"The command {Subject} would lose data. {problem}");
-        WarnOnce(problem);
+        throw new ArgumentException($"The command {Subject} would lose data. {problem}");
     }
 
     public override async ValueTask<BridgeReply> AnswerAsync(string? id, byte[] body)
@@ -73,12 +68,7 @@ internal sealed class CommandEndpoint<TState>(
 
     private Func<TState, IGossipAction> Parse(byte[] body)
     {
-        var request = new RequestReader(IsStrict, WarnOnce).Read(body, command.Request);
+        var request = new RequestReader().Read(body, command.Request);
         return state => command.Prepare(state, request);
-    }
-
-    private void WarnOnce(string problem)
-    {
-        if (_warnings.TryAdd(problem, true)) logger.CommandMayLoseData(Subject, problem);
     }
 }

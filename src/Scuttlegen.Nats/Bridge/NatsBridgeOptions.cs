@@ -78,8 +78,8 @@ public sealed record NatsBridgeOptions<TState>
     /// <summary>Dispatches an action for each request to <c>SUBJECT.do.NAME</c>.</summary>
     /// <param name="name">The last token of the subject.</param>
     /// <param name="prepare">
-    /// Makes the action from the current state and the request, for example with an observation of a set. With
-    /// <c>ScuttlegenCheckLevel</c> 0.7, it runs under the store's lock, and must not call the store.
+    /// Makes the action from the current state and the request, for example with an observation of a set.
+    /// It runs under the store's lock, and must not call the store.
     /// </param>
     /// <inheritdoc cref="WithValue" path="/exception"/>
     public NatsBridgeOptions<TState> WithCommand<TRequest>(string name, Func<TState, TRequest, IGossipAction> prepare)

@@ -6,12 +6,9 @@ using System.Text.Json.Serialization.Metadata;
 namespace Scuttlegen.Nats.Bridge;
 
 /// <summary>Reads one request, and compares its JSON with its types. It throws if the result would differ from the request.</summary>
-/// <param name="isStrict">Whether the store has the check level 0.7.</param>
-/// <param name="warn">Gets the faults that only this level refuses. Their texts contain nothing from the request.</param>
-internal sealed class RequestReader(bool isStrict, Action<string> warn)
+internal sealed class RequestReader
 {
-    private readonly ScalarCheck _scalars = new(isStrict, warn);
-    private readonly MemberCheck _members = new(isStrict, warn);
+    private readonly MemberCheck _members = new();
 
     /// <exception cref="JsonException">The request is malformed.</exception>
     public object Read(byte[] body, JsonTypeInfo type)
@@ -69,7 +66,7 @@ internal sealed class RequestReader(bool isStrict, Action<string> warn)
         var plain = Nullable.GetUnderlyingType(type.Type) ?? type.Type;
         if (type.Kind == JsonTypeInfoKind.None)
         {
-            _scalars.Check(json, type, plain);
+            ScalarCheck.Check(json, type, plain);
             return;
         }
 
@@ -83,7 +80,7 @@ internal sealed class RequestReader(bool isStrict, Action<string> warn)
                 CheckObject(members, type);
                 break;
             case JsonObject entries when type.Kind == JsonTypeInfoKind.Dictionary:
-                _scalars.CheckKeys(entries, type);
+                ScalarCheck.CheckKeys(entries, type);
                 var values = entries.Where(entry => !hasReferences || entry.Key != "$id").Select(static entry => entry.Value);
                 CheckElements(json, values, type, nullability);
                 break;

@@ -1,4 +1,3 @@
-using System.Collections;
 using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -19,7 +18,6 @@ internal sealed class RequestShape
 
     private readonly Dictionary<string, RequestMember> _byJsonName;
     private readonly Dictionary<RequestMember, ParameterInfo> _parameters = [];
-    private readonly ParameterInfo[] _ofAllConstructors;
 
     // The fields that belong to no member of the JSON.
     private readonly FieldInfo[] _otherFields;
@@ -31,7 +29,6 @@ internal sealed class RequestShape
         _byJsonName = Members.ToDictionary(static member => member.JsonName, names);
         _otherFields = [.. ListFields(type.Type).Where(field => !type.Properties.Any(property => IsStoredIn(property, field)))];
         var constructors = ListConstructors(type.Type);
-        _ofAllConstructors = [.. constructors.SelectMany(static each => each.GetParameters())];
         if (!type.Type.IsValueType || Members.Any(static member => member.IsParameter)) return;
 
         if (constructors.Any(static each => each.GetParameters().Length == 0)) return;
@@ -67,23 +64,6 @@ internal sealed class RequestShape
         return _otherFields.Length > 0 || !RuntimeFeature.IsDynamicCodeSupported;
     }
 
-    /// <summary>Whether the member is certainly meant for data. A stored value may be computed: <c>Sum { get; } = a + b</c>.</summary>
-    public bool IsData(RequestMember member)
-    {
-        if (member.HasSetter) return true;
-        if (!member.HasStorage && !HasReadOnlyField(member)) return false;
-        return CanBeFilled(member.Type) || _ofAllConstructors.Any(member.Matches);
-    }
-
-    /// <summary>Whether the member always returns the same mutable list of its own. This needs no metadata of fields.</summary>
-    public bool KeepsList(RequestMember member, object instance)
-    {
-        if (member.GetValue(instance) is not IList { IsFixedSize: false } list) return false;
-        return ReturnsList(member) && !Members.Where(static each => each.IsRead).Any(ReturnsList);
-
-        bool ReturnsList(RequestMember each) => ReferenceEquals(list, each.GetValue(instance));
-    }
-
     /// <summary>Names the members that hold data and that JSON cannot set.</summary>
     public IEnumerable<string> ListUnsettable()
     {
@@ -97,13 +77,6 @@ internal sealed class RequestShape
             if (field.IsPublic && !field.IsDefined(typeof(JsonIgnoreAttribute))) yield return $"{field.DeclaringType!.Name}.{field.Name}";
         }
     }
-
-    private static bool CanBeFilled(JsonTypeInfo? type) => type?.Kind switch
-    {
-        JsonTypeInfoKind.Enumerable or JsonTypeInfoKind.Dictionary => true,
-        JsonTypeInfoKind.Object => !type.Type.IsValueType && type.CreateObject is not null,
-        _ => false,
-    };
 
     private static bool IsStoredIn(JsonPropertyInfo property, FieldInfo field) =>
         property.AttributeProvider is MemberInfo { Name: var name } && (field.Name == name || field.Name == $"<{name}>k__BackingField");

@@ -6,10 +6,9 @@ using System.Text.Json.Serialization.Metadata;
 namespace Scuttlegen.Nats.Bridge;
 
 /// <summary>Checks the single values of a request, and the keys of its dictionaries.</summary>
-/// <inheritdoc cref="RequestReader" path="/param"/>
-internal sealed class ScalarCheck(bool isStrict, Action<string> warn)
+internal static class ScalarCheck
 {
-    public void Check(JsonNode json, JsonTypeInfo type, Type plain)
+    public static void Check(JsonNode json, JsonTypeInfo type, Type plain)
     {
         if (plain == typeof(DateTimeOffset)) CheckOffset(json, json.ToString(), type);
         if (!RequestScalars.CanBeInvalid(plain)) return;
@@ -18,7 +17,7 @@ internal sealed class ScalarCheck(bool isStrict, Action<string> warn)
         if (fault is not null) throw MalformedValue.At(json, fault);
     }
 
-    public void CheckKeys(JsonObject json, JsonTypeInfo type)
+    public static void CheckKeys(JsonObject json, JsonTypeInfo type)
     {
         var ofKeys = type.Options.GetTypeInfo(type.KeyType!);
         if (ofKeys.Type == typeof(DateTimeOffset))
@@ -37,21 +36,16 @@ internal sealed class ScalarCheck(bool isStrict, Action<string> warn)
         }
     }
 
-    private string? FindFault(object? value, string text, JsonTypeInfo type)
+    private static string? FindFault(object? value, string text, JsonTypeInfo type)
     {
         if (RequestScalars.FindFault(value, text, type) is { } fault) return fault;
         if (value is not Enum number || RequestScalars.IsDefined(number)) return null;
-
-        var name = number.GetType().Name;
-        if (isStrict) return $"is not a value of {name}";
-        warn($"A request has a value that {name} does not define, which is stored as it was sent. Define it, or take a number.");
-        return null;
+        return $"is not a value of {number.GetType().Name}";
     }
 
-    private void CheckOffset(JsonNode json, string text, JsonTypeInfo type)
+    private static void CheckOffset(JsonNode json, string text, JsonTypeInfo type)
     {
         if (!RequestScalars.LacksOffset(text, type)) return;
-        if (isStrict) throw MalformedValue.At(json, "has a time without an offset. Append Z, or an offset such as +02:00");
-        warn("A request has a DateTimeOffset without an offset, and is read in this machine's time zone. Let the client send the offset.");
+        throw MalformedValue.At(json, "has a time without an offset. Append Z, or an offset such as +02:00");
     }
 }

@@ -21,9 +21,6 @@ internal abstract class ApplicationVersion
     /// <summary>Whether the store has an authority, which is peer 0.</summary>
     public abstract bool HasAuthority { get; }
 
-    /// <summary>Whether the store has check level 0.7, which keeps an action out of the log if its reducer throws.</summary>
-    public abstract bool RefusesMistakes { get; }
-
     /// <summary>Whether peers can be upgraded from this version to a newer one.</summary>
     public abstract bool IsOld { get; }
 
@@ -62,8 +59,6 @@ internal sealed class ApplicationVersion<TState>(ReplayTable<TState> table, Type
     public override string TransitionCode => Transition?.Code ?? "";
 
     public override bool HasAuthority => table.HasAuthority;
-
-    public override bool RefusesMistakes => table.CheckLevel >= 7;
 
     public ReplayTable<TState> Table => table;
 

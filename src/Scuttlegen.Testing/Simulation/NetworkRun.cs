@@ -69,7 +69,7 @@ internal sealed class NetworkRun
         See("an action refused before it was logged");
         if (refused.InnerException is null) return;
         if (MustNotThrow(_peers[peer])) throw LostAction(refused.Message);
-        if (Newest.RefusesMistakes) Failures[refused.Message] = Failures.GetValueOrDefault(refused.Message) + 1;
+        Failures[refused.Message] = Failures.GetValueOrDefault(refused.Message) + 1;
     }
 
     /// <exception cref="ArgumentException">The version belongs to another store.</exception>
@@ -202,19 +202,13 @@ internal sealed class NetworkRun
     }
 
     // A test that ends a fault after Settle has assumed that the fault lasted, so it has not tested what its author meant.
-    private void RefuseEndedFault(string ending, string condition)
-    {
-        if (!Newest.RefusesMistakes) return;
+    private static void RefuseEndedFault(string ending, string condition) =>
         throw new InvalidOperationException(
             $"Settle() has {ending} already, because it ends all faults. "
                 + $"To let time pass while a peer stays {condition}, call Run(TimeSpan.FromMinutes(1)) instead.");
-    }
 
     // The reducers of an old version cannot be changed any more.
-    private bool MustNotThrow(SimulatedPeer peer) =>
-        Newest.RefusesMistakes
-        && !AllowsExceptions
-        && peer.Version == Newest;
+    private bool MustNotThrow(SimulatedPeer peer) => !AllowsExceptions && peer.Version == Newest;
 
     private void ThrowIfReducerThrew()
     {

@@ -136,18 +136,18 @@ public sealed class SimulatedNetwork<TStore, TState>
     public void Disconnect(int peer, int other) => _run.Disconnect(peer, other);
 
     /// <summary>Restores all connections of a peer.</summary>
-    /// <exception cref="InvalidOperationException">At check level 0.7: <see cref="Settle"/> has done that already.</exception>
+    /// <exception cref="InvalidOperationException"><see cref="Settle"/> has done that already.</exception>
     public void Connect(int peer) => _run.Connect(peer);
 
     /// <summary>Restores the connection between two peers.</summary>
-    /// <exception cref="InvalidOperationException">At check level 0.7: <see cref="Settle"/> has done that already.</exception>
+    /// <exception cref="InvalidOperationException"><see cref="Settle"/> has done that already.</exception>
     public void Connect(int peer, int other) => _run.Connect(peer, other);
 
     /// <summary>Stops a peer at once. It loses what is not on its disk yet, also actions that it has dispatched in this moment.</summary>
     public void Crash(int peer) => _run.Crash(peer);
 
     /// <summary>Starts a peer that has crashed.</summary>
-    /// <exception cref="InvalidOperationException">At check level 0.7: <see cref="Settle"/> has done that already.</exception>
+    /// <exception cref="InvalidOperationException"><see cref="Settle"/> has done that already.</exception>
     public void Start(int peer) => _run.Start(peer);
 
     /// <summary>Makes a backup of a peer's disk.</summary>
@@ -190,7 +190,7 @@ public sealed class SimulatedNetwork<TStore, TState>
     /// same version have equal states, and that each can read its state back from its disk. A restored authority is resumed before.
     /// To let time pass while a peer stays offline, call <see cref="Run"/> instead.
     /// </summary>
-    /// <exception cref="SimulationException">Some states are different. Or, at check level 0.7, a reducer or guard has thrown.</exception>
+    /// <exception cref="SimulationException">Some states are different. Or a reducer or guard has thrown.</exception>
     public void Settle() => _run.Settle();
 
     private SteppedReplica<TState> Replica(int peer) => _run.Peers[peer].Process switch

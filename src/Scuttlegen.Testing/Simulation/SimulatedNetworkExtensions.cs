@@ -3,7 +3,7 @@ using Scuttlegen.Testing;
 
 namespace Scuttlegen.Extensions;
 
-/// <summary>Lets a test dispatch as an application does. Check level 0.8 imports this namespace.</summary>
+/// <summary>Lets a test dispatch as an application does. The package imports this namespace.</summary>
 public static class SimulatedNetworkExtensions
 {
     /// <summary>Lets a peer dispatch the action that a function makes from its present state.</summary>

@@ -30,7 +30,7 @@ internal sealed class Simulation(ApplicationVersion newest, ApplicationVersion? 
 
     private SimulationResult CheckedResult()
     {
-        if (_result.Updates > 0 || !newest.RefusesMistakes) return _result;
+        if (_result.Updates > 0) return _result;
         throw new ArgumentException(
             $"The simulation has tested nothing, because no action was logged. Pass actions that work in the initial state.\n{_result}");
     }

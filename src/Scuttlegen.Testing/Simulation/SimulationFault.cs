@@ -17,6 +17,6 @@ public enum SimulationFault
     /// </summary>
     Disagreement,
 
-    /// <summary>A reducer or a hook has thrown for an action, at check level 0.7.</summary>
+    /// <summary>A reducer or a hook has thrown for an action.</summary>
     Exception,
 }

@@ -69,14 +69,13 @@ public sealed class OverdueCutTests : SyncTest, IDisposable
     }
 
     [Theory]
-    [InlineData(6, 1, true)]
-    [InlineData(7, 1, false)]
-    [InlineData(7, 2, true)]
-    [InlineData(7, 3, true)]
-    public async Task It_waits_for_nobody_else(int level, int version, bool mayWrite)
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    [InlineData(3, true)]
+    public async Task It_waits_for_nobody_else(int version, bool mayWrite)
     {
         if (!mayWrite) _strangers.Add(_site);
-        await using var office = await OpenOfficeAsync(level);
+        await using var office = await OpenOfficeAsync();
         await using var site = await JoinAsync(office, version);
         await using var relay = await StoreKeeper.OpenAsync(_name, o => As(PeerId.NewRandom(), o), Cancel);
         await Eventually.Holds(() => office.Peers.Length == 2);
@@ -103,8 +102,10 @@ public sealed class OverdueCutTests : SyncTest, IDisposable
     [Fact]
     public async Task A_writer_that_is_known_only_from_the_log_counts_until_a_cut_by_hand()
     {
-        await using (var before = await OpenOfficeAsync(level: 6))
+        StoreId id;
+        await using (var before = await OpenOfficeAsync())
         {
+            id = before.StoreId;
             await AgeAsync(before);
             await using var site = await JoinAsync(before, version: 2);
             await SyncAsync(site);
@@ -112,6 +113,9 @@ public sealed class OverdueCutTests : SyncTest, IDisposable
             await SyncAsync(site);
         }
 
+        await _disk.OpenAsync(id, Cancel);
+        await _disk.DeleteValueAsync("compaction/writers", Cancel);
+        await _disk.DisposeAsync();
         await using var office = await OpenOfficeAsync();
         await ReportsAsync(office, $"{_site}");
         Assert.NotNull(await office.CutAsync(null, Cancel));
@@ -123,13 +127,12 @@ public sealed class OverdueCutTests : SyncTest, IDisposable
         await CheckUntilAsync(() => office.Statistics.UpdatesCut == 2);
     }
 
-    private LedgerTable Table(int version, int level = 7) => new()
+    private LedgerTable Table(int version) => new()
     {
         Name = _name,
         HashesStates = true,
         RulesHash = "rules",
         VersionOfState = version,
-        Level = level,
         Strangers = _strangers,
     };
 
@@ -142,8 +145,8 @@ public sealed class OverdueCutTests : SyncTest, IDisposable
             LoggerFactory = _log,
         };
 
-    private ValueTask<LedgerStore> OpenOfficeAsync(int level = 7) =>
-        LedgerStore.OpenAsync(o => As(Owner, o) with { Cuts = new(), StorageFactory = _ => _disk }, Table(version: 2, level));
+    private ValueTask<LedgerStore> OpenOfficeAsync() =>
+        LedgerStore.OpenAsync(o => As(Owner, o) with { Cuts = new(), StorageFactory = _ => _disk }, Table(version: 2));
 
     private async Task<LedgerStore> JoinAsync(LedgerStore office, int version)
     {

@@ -19,10 +19,8 @@ public sealed class ConditionTests : SyncTest
     {
         [StoreCondition.Fault] = ("status", "A store that has stopped is offline."),
         [StoreCondition.Throttled] = ("check metric log", "The updates advance at the rate that the server allows."),
-        [StoreCondition.PlainText] = ("status", "The updates that this peer cannot decrypt give the phase."),
         [StoreCondition.NoOwner] = ("status", "The state is complete, and equal on all peers."),
         [StoreCondition.NoRole] = ("status", "A reader's state is complete."),
-        [StoreCondition.Misreading] = ("status", "No update is missing. Only another build can mend it."),
         [StoreCondition.DeviceOverQuota] = ("status", "The authority's state is right. The device shows that it gets no verdict."),
         [StoreCondition.UpgradeAdvised] = ("status", "The updates that this peer lacks give a condition of their own."),
         [StoreCondition.Diverged] = ("status", "Any peer can claim another state, and the report stays until a restart."),

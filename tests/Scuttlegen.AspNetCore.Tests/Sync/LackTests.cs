@@ -35,7 +35,7 @@ public sealed class LackTests : SyncTest
         else later.Dispatch(new SeatPainted(7));
         await ShowsAsync(box, SyncPhase.UpgradeRequired);
         AssertDegraded(box, "upgrade");
-        if (isInGroup) await SyncAsync(box);
+        Assert.False(box.Sync.Status.EndsWaits);
 
         if (blocks) box.Block(later.Source.Peer, "a test");
         else await later.CutAsync(Everything, Cancel);
@@ -221,8 +221,7 @@ public sealed class LackTests : SyncTest
         var status = await ShowsAsync(store, SyncPhase.Stalled);
         Assert.Equal(cause, status.Cause);
         AssertDegraded(store, name);
-        await SyncAsync(store);
-        Assert.True(store.Sync.Status.HasSynced);
+        Assert.False(status.EndsWaits);
         Assert.Equal(cause, (await store.Sync.TryCatchUpAsync(Cancel))?.Cause);
         return status;
     }

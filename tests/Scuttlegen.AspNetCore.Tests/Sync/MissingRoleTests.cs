@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
 using Scuttlegen.Tests;
 
@@ -8,16 +7,7 @@ namespace Scuttlegen.AspNetCore.Tests.Sync;
 
 /// <summary>Only <see cref="MissingRoleTests"/> opens it, so that no other test changes its metrics.</summary>
 [GossipStore(typeof(Seats))]
-public sealed partial class GuardedSeatStore
-{
-    internal static async Task<GuardedSeatStore> OpenAtAsync(int level, Func<StoreOptions, StoreOptions> configure) =>
-        new(await OpenStore<Seats>.OpenAsync(new CheckedTable(level), configure, TestContext.Current.CancellationToken));
-
-    private sealed class CheckedTable(int level) : GossipTableCode
-    {
-        public override int CheckLevel => level;
-    }
-}
+public sealed partial class GuardedSeatStore;
 
 /// <summary>A new peer whose key nobody has given the right to write.</summary>
 public sealed class MissingRoleTests : SyncTest, IAsyncDisposable
@@ -28,16 +18,15 @@ public sealed class MissingRoleTests : SyncTest, IAsyncDisposable
     public ValueTask DisposeAsync() => _disk.DisposeAsync();
 
     [Theory]
-    [InlineData(AccessRole.None, 1, 6, false)]
-    [InlineData(AccessRole.None, 1, 7, true)]
-    [InlineData(AccessRole.Reader, 1, 7, false)]
-    [InlineData(AccessRole.Reader, 2, 6, false)]
-    public async Task An_attempt_is_a_problem_until_it_may_write(AccessRole role, int actions, int level, bool askingCounts)
+    [InlineData(AccessRole.None, 1, true)]
+    [InlineData(AccessRole.Reader, 1, false)]
+    [InlineData(AccessRole.Reader, 2, false)]
+    public async Task An_attempt_is_a_problem_until_it_may_write(AccessRole role, int actions, bool askingCounts)
     {
         Genesis = Genesis.Create(Owner, defaultRole: role);
         using var metrics = new MetricRecorder(nameof(GuardedSeatStore));
         await using var office = await OpenOfficeAsync();
-        await using var site = await GuardedSeatStore.OpenAtAsync(level, AsSite);
+        await using var site = await GuardedSeatStore.OpenAsync(AsSite, Cancel);
         await SyncAsync(site);
         Assert.Empty(site.Health.Problems);
         Assert.False(site.CanDispatch(new SeatTaken(1), out _));

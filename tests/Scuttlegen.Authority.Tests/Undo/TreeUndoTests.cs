@@ -1,5 +1,4 @@
 using Scuttlegen.Crdt;
-using Scuttlegen.Runtime;
 using Scuttlegen.Undo;
 
 namespace Scuttlegen.Authority.Tests.Undo;
@@ -19,40 +18,19 @@ public sealed record Drive(ReplicatedTree<int> Tree)
 }
 
 [GossipStore(typeof(Drive))]
-public sealed partial class DriveStore
-{
-    internal static async Task<DriveStore> OpenCheckedAsync(CancellationToken cancel) =>
-        new(await OpenStore<Drive>.OpenAsync(new CheckedTable(), null, cancel));
-
-    // The generator writes this for ScuttlegenCheckLevel, which would hold for the whole project.
-    private sealed class CheckedTable : GossipTableCode
-    {
-        public override int CheckLevel => 6;
-    }
-}
+public sealed partial class DriveStore;
 
 /// <summary>Ann undoes the creation of a folder in which Bob has created another.</summary>
 public sealed class TreeUndoTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task By_default_the_children_of_others_go_to_the_trash()
-    {
-        await using var store = await DriveStore.OpenAsync(cancellationToken: Cancel);
-        var (ann, bob) = (StackOf(store), StackOf(store));
-        ann.Dispatch(new FolderCreated(TreeNodeId.Root));
-        bob.Dispatch(new FolderCreated(store.State.Tree.Single().Id));
-        Assert.Null(ann.Undo());
-        Assert.Empty(store.State.Tree);
-    }
-
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task The_check_level_refuses_that_undo_and_goes_on_with_older_steps(bool isRedone)
+    public async Task The_stack_refuses_that_undo_and_goes_on_with_older_steps(bool isRedone)
     {
-        await using var store = await DriveStore.OpenCheckedAsync(Cancel);
+        await using var store = await DriveStore.OpenAsync(cancellationToken: Cancel);
         var (ann, bob) = (StackOf(store), StackOf(store));
         ann.Dispatch(new FolderCreated(TreeNodeId.Root));
         var older = store.State.Tree.Single().Id;
@@ -67,9 +45,9 @@ public sealed class TreeUndoTests
     }
 
     [Fact]
-    public async Task The_check_level_lets_a_user_redo_the_removal_of_a_folder_with_its_children()
+    public async Task A_user_can_redo_the_removal_of_a_folder_with_its_children()
     {
-        await using var store = await DriveStore.OpenCheckedAsync(Cancel);
+        await using var store = await DriveStore.OpenAsync(cancellationToken: Cancel);
         var ann = StackOf(store);
         store.Dispatch(new FolderCreated(TreeNodeId.Root));
         var folder = store.State.Tree.Single().Id;

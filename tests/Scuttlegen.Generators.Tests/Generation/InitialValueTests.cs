@@ -74,7 +74,7 @@ public sealed class InitialValueTests
         var early = GeneratorRun.Compile([("Source.cs", source)]);
         var whole = GeneratorRun.Run(early).Output
             .AddSyntaxTrees(GeneratorRun.Compile([(GeneratorRun.LatePath, $"partial record S {{ {late} }}")]).SyntaxTrees);
-        var found = await whole.WithAnalyzers([new LateDeclarationAnalyzer()], new AnalyzerOptions([], new TwoProjects.Options("0.7")))
+        var found = await whole.WithAnalyzers([new LateDeclarationAnalyzer()])
             .GetAnalyzerDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.Equal(isReported ? ["SCUT3019"] : [], found.Select(static one => one.Id));
     }

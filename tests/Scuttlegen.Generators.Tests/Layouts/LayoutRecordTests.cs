@@ -22,17 +22,10 @@ public sealed class LayoutRecordTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Below_the_level_each_opening_reports_it_until_the_change_is_undone()
+    public async Task Each_opening_is_refused_until_the_change_is_undone()
     {
-        var swapped = Swapped with { Level = "0.6", Writes = "new Paid(1, 2)" };
         await First.RunAsync(_storage);
-        for (var openings = 1; openings <= 2; openings++)
-        {
-            var problem = Assert.Single((await swapped.RunAsync(_storage, _log)).Problems);
-            Assert.Equal(ProblemSeverity.Degraded, problem.Severity);
-            Assert.Equal(openings, _log.Count(LogLevel.Error, problem.Message));
-        }
-
+        for (var openings = 1; openings <= 2; openings++) await AssertRefusedAsync(Swapped);
         Assert.Empty((await First.RunAsync(_storage)).Problems);
     }
 

@@ -17,8 +17,6 @@ internal sealed record Release(string Members, string? Writes = null, string Typ
 {
     private static readonly ConcurrentDictionary<Release, MethodInfo> Built = new();
 
-    public string Level { get; init; } = "0.7";
-
     public string State { get; init; } = "int Count = 0";
 
     public string StoreOptions { get; init; } = "";
@@ -60,8 +58,7 @@ internal sealed record Release(string Members, string? Writes = null, string Typ
         AdditionalText[] files = Contract is null ? [] : [new Contract.Tracking.File("WireContract.Shipped.txt", Contract)];
         var compilation = GeneratorRun.Compile([("Application.cs", Source)]);
         compilation = compilation.WithOptions(compilation.Options.WithGeneralDiagnosticOption(ReportDiagnostic.Default));
-        var options = new TwoProjects.Options(Level);
-        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], files, GeneratorRun.ParseOptions, options)
+        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], files, GeneratorRun.ParseOptions)
             .RunGeneratorsAndUpdateCompilation(compilation, out var output, out var crashes, TestContext.Current.CancellationToken);
         GeneratorRun.AssertNoCrash(crashes);
         return Assembly.Load(TwoProjects.Emit(output)).GetType("Ledgers", throwOnError: true)!.GetMethod("Run")!;

@@ -61,6 +61,12 @@ internal sealed class GameProject
                     return store.State.Turn;
                 }
 
+                public static async Task<string> RunGame(Func<StoreOptions, StoreOptions> configure)
+                {
+                    await using var store = await GameStore.OpenAsync(configure);
+                    return store.State.Turn;
+                }
+
                 static async Task Use(GameStore store, Microsoft.Extensions.DependencyInjection.IServiceCollection services)
                 {
                     services.AddGameStore();
@@ -78,9 +84,8 @@ internal sealed class GameProject
 
     /// <param name="right">A text that occurs in exactly one file.</param>
     /// <param name="wrong">The text that replaces it.</param>
-    /// <param name="level">The check level.</param>
     /// <param name="hasGenericDispatch">Whether the game has that option.</param>
-    public GameProject(string right, string wrong, string? level = null, bool hasGenericDispatch = false)
+    public GameProject(string right, string wrong, bool hasGenericDispatch = false)
     {
         EditedFile = Files.Single(file => file.Value.Contains(right, StringComparison.Ordinal)).Key;
         var arguments = hasGenericDispatch ? "typeof(Game), GenericDispatch = true" : "typeof(Game)";
@@ -91,8 +96,7 @@ internal sealed class GameProject
         input = input.WithOptions(input.Options
             .WithGeneralDiagnosticOption(ReportDiagnostic.Default)
             .WithOutputKind(isProgram ? OutputKind.ConsoleApplication : OutputKind.DynamicallyLinkedLibrary));
-        var options = new TwoProjects.Options(level);
-        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], [], GeneratorRun.ParseOptions, options)
+        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], [], GeneratorRun.ParseOptions)
             .RunGeneratorsAndUpdateCompilation(input, out _output, out var crashes, TestContext.Current.CancellationToken);
         GeneratorRun.AssertNoCrash(crashes);
     }
@@ -105,13 +109,13 @@ internal sealed class GameProject
         return [.. found.Where(static diagnostic => diagnostic.Severity == DiagnosticSeverity.Error)];
     }
 
-    /// <summary>Builds without analyzers, and opens both stores.</summary>
-    public Task<string> RunAsync(Func<StoreOptions, StoreOptions> configure)
+    /// <summary>Builds without analyzers, and opens both stores, or only the game.</summary>
+    public Task<string> RunAsync(Func<StoreOptions, StoreOptions> configure, bool opensClock = true)
     {
         using var image = new MemoryStream();
         var result = _output.Emit(image, cancellationToken: TestContext.Current.CancellationToken);
         Assert.True(result.Success, string.Join('\n', result.Diagnostics.Where(static found => found.WarningLevel == 0)));
-        var run = System.Reflection.Assembly.Load(image.ToArray()).GetType("Lobby")!.GetMethod("Run")!;
+        var run = System.Reflection.Assembly.Load(image.ToArray()).GetType("Lobby")!.GetMethod(opensClock ? "Run" : "RunGame")!;
         return (Task<string>)run.Invoke(null, [configure])!;
     }
 }

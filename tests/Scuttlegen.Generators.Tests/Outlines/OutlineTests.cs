@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Logging;
 using Scuttlegen.Generators.Tests.Projects;
 using Scuttlegen.Generators.Tests.Support;
 using Scuttlegen.Tests;
@@ -75,7 +74,7 @@ public sealed class OutlineTests
     [Fact]
     public async Task The_project_without_a_mistake_opens_without_a_message()
     {
-        var project = new GameProject(Play, Play, "0.7");
+        var project = new GameProject(Play, Play);
         using var log = new LogRecorder();
 
         Assert.Empty(await project.FindErrorsAsync());
@@ -90,26 +89,23 @@ public sealed class OutlineTests
         var project = new GameProject(right, wrong);
 
         var error = Assert.Single(await project.FindErrorsAsync());
-        var thrown = await Assert.ThrowsAnyAsync<Exception>(() => project.RunAsync(static options => options));
+        var thrown = await Assert.ThrowsAnyAsync<Exception>(
+            () => project.RunAsync(static options => options, opensClock: project.EditedFile == "Other.cs"));
 
         Assert.StartsWith(error.Id, Assert.IsType<NotSupportedException>(thrown.GetBaseException()).Message, StringComparison.Ordinal);
     }
 
     [Theory]
     [MemberData(nameof(Omitting))]
-    public async Task Only_the_store_that_lacks_a_method_logs_the_only_error_and_at_level_7_it_does_not_open(string right, string wrong)
+    public async Task Only_the_store_that_lacks_a_method_does_not_open_and_names_the_only_error(string right, string wrong)
     {
-        var project = new GameProject(right, wrong);
-        var error = Assert.Single(await project.FindErrorsAsync());
-        using var log = new LogRecorder();
+        var error = Assert.Single(await new GameProject(right, wrong).FindErrorsAsync());
+        var project = new GameProject(right, wrong, hasGenericDispatch: true);
 
-        Assert.Equal("Ann", await project.RunAsync(options => options with { LoggerFactory = log }));
-        var logged = Assert.Single(log.From(LogLevel.Error));
-        Assert.StartsWith("The store 'GameStore'", logged, StringComparison.Ordinal);
-        Assert.Contains(error.Id, logged, StringComparison.Ordinal);
+        var thrown = await Assert.ThrowsAsync<NotSupportedException>(() => project.RunAsync(static options => options));
 
-        var strict = new GameProject(right, wrong, "0.7", hasGenericDispatch: true);
-        Assert.Equal(logged, (await Assert.ThrowsAsync<NotSupportedException>(() => strict.RunAsync(static options => options))).Message);
+        Assert.StartsWith("The store 'GameStore'", thrown.Message, StringComparison.Ordinal);
+        Assert.Contains(error.Id, thrown.Message, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -121,9 +117,9 @@ public sealed class OutlineTests
     [InlineData("int Stars = 1", "object? Stars = null")]
     [InlineData("Game game, Played played", "Gmae game, Played played")]
     [InlineData("Game game, Played move", "Game game, Plyed move")]
-    public async Task At_level_7_all_errors_are_in_the_file_of_the_mistake(string right, string wrong)
+    public async Task All_errors_are_in_the_file_of_the_mistake(string right, string wrong)
     {
-        var project = new GameProject(right, wrong, "0.7");
+        var project = new GameProject(right, wrong);
 
         var errors = await project.FindErrorsAsync();
 
@@ -142,8 +138,7 @@ public sealed class OutlineTests
             """
             [GossipStore(typeof(S))] public sealed partial class Store1;
             public static class Program { public static async Task Run() => await Store1.OpenAsync(); }
-            """,
-            level: "0.7");
+            """);
 
         var thrown = await Assert.ThrowsAsync<NotSupportedException>(() => projects.Call<Task>("Run"));
 
@@ -156,13 +151,5 @@ public sealed class OutlineTests
         var build = await Build.Of("[GossipStore(typeof(Store1))] public sealed partial class Store1;");
 
         Assert.EndsWith("name its state there", Assert.Single(build.Messages), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Below_level_7_an_unused_store_without_partial_still_builds_without_analyzers()
-    {
-        var project = new GameProject("public class Guards", "[GossipStore(typeof(Game))] class Unused; public class Guards");
-
-        Assert.Equal("Ann", await project.RunAsync(static options => options));
     }
 }

@@ -55,12 +55,12 @@ public sealed class ActionCopyTests
         """));
 
     [Fact]
-    public async Task A_type_that_changes_when_it_is_read_shows_the_logged_value() => Assert.Equal(
-        "20 20",
-        await RunAsync("Gross", "new Gross(5)", ".Amount", """
-            store.Dispatch(Make());
-            return $"{store.State.Sum} {((Act)store.History[0].Action!).Value.Amount}";
-            """));
+    public async Task A_type_that_changes_when_it_is_read_is_refused()
+    {
+        var refused = await Assert.ThrowsAsync<ActionRefusedException>(
+            () => RunAsync("Gross", "new Gross(5)", ".Amount", "store.Dispatch(Make()); return \"\";"));
+        Assert.Contains("'Gross' changes the value again", refused.Message, StringComparison.Ordinal);
+    }
 
     [Theory]
     [InlineData("ImmutableHashSet", "False")]

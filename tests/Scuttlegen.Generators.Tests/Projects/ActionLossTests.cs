@@ -1,6 +1,6 @@
 namespace Scuttlegen.Generators.Tests.Projects;
 
-/// <summary>Losses in collections and hidden members. They are reported, and refused only at the check level 0.7.</summary>
+/// <summary>Losses in collections and hidden members.</summary>
 public sealed class ActionLossTests
 {
     private const string Domain = """
@@ -39,15 +39,15 @@ public sealed class ActionLossTests
     [InlineData("SortedSet<int>", "new([1, 2], Comparer<int>.Create((x, y) => y - x))", "comparer")]
     [InlineData("Account", "new Account().Pay()", "'Account.Balance' is not serialized")]
     [InlineData("Letter", "new Letter().Number()", "'Message.Id' is not serialized")]
-    public async Task A_loss_is_reported_at_the_level_of_the_last_release(string type, string value, string words) =>
-        Assert.Contains(words, RoundTrip.Of(await BuildAsync(type, value, "0.6")).Loss, StringComparison.Ordinal);
+    public async Task A_loss_is_named(string type, string value, string words) =>
+        Assert.Contains(words, RoundTrip.Of(await BuildAsync(type, value)).Loss, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("List<string>", "new Page { Total = 40 }")]
     [InlineData("Account", "new Account().Pay()")]
-    public async Task At_the_new_level_it_is_refused(string type, string value)
+    public async Task An_action_with_a_loss_is_refused(string type, string value)
     {
-        var build = await BuildAsync(type, value, "0.7");
+        var build = await BuildAsync(type, value);
         await Assert.ThrowsAsync<ActionRefusedException>(() => build.Call<Task<long>>("Dispatch", arguments: new List<StoreEvent>()));
     }
 
@@ -60,7 +60,7 @@ public sealed class ActionLossTests
             (new Names(), ["a"], ["b"], new(["a"], StringComparer.Ordinal), new([("a", 1)], SortOrder<(string, int)>.Instance),
                 new Account { Notes = { ["b"] = 1, ["a"] = 2 }, Tags = { "d", "c" } }, new Letter())
             """;
-        var build = await BuildAsync(Type, Value, "0.7");
+        var build = await BuildAsync(Type, Value);
         Assert.Equal(3, await build.Call<Task<long>>("Dispatch", arguments: new List<StoreEvent>()));
     }
 
@@ -100,6 +100,6 @@ public sealed class ActionLossTests
             $"public sealed class Basket {{ {members} public Basket(IEnumerable<string> items) => {target} = items.ToList(); }}";
     }
 
-    private static Task<TwoProjects> BuildAsync(string type, string value, string level) =>
-        TwoProjects.Build(Domain, Letter + DomainTypeTests.Action(type, value), level: level);
+    private static Task<TwoProjects> BuildAsync(string type, string value) =>
+        TwoProjects.Build(Domain, Letter + DomainTypeTests.Action(type, value));
 }

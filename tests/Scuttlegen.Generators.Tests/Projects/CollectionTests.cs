@@ -86,10 +86,9 @@ public sealed class CollectionTests
 
         List<int> changing = [1];
         Assert.Equal(3, await Run([changing.Where(static item => item > 0)], () => changing.Add(2)));
-        Assert.Empty(events.OfType<ValueNotSerialized>());
 
-        await Run([Once(1)], static () => { });
-        Assert.Contains("CanDispatch", Assert.Single(events.OfType<ValueNotSerialized>()).Reason, StringComparison.Ordinal);
+        var refused = await Assert.ThrowsAsync<ActionRefusedException>(() => Run([Once(1)], static () => { }));
+        Assert.Contains("CanDispatch", refused.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<ActionRefusedException>(() => Run([Enumerable.InfiniteSequence(1, 0)]));
 
         Task<int> Run(IEnumerable<IEnumerable<int>> value, Action? between = null) =>
@@ -99,7 +98,7 @@ public sealed class CollectionTests
     [Fact]
     public async Task A_sequence_may_be_empty_at_its_next_dispatch_and_an_inverse_is_read_once()
     {
-        var build = await TwoProjects.Build("", Sequences, level: "0.6");
+        var build = await TwoProjects.Build("", Sequences);
         Assert.Equal(7, await build.Call<Task<int>>("Repeat", "Program", Once(10), Once(-1, -2)));
     }
 

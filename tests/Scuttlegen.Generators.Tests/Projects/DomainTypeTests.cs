@@ -103,14 +103,10 @@ public sealed class DomainTypeTests
     [InlineData("Ticket", "new Ticket(1)", "'Ticket.Id' is not serialized")]
     [InlineData("(Drawn, Grid)", "(new Drawn([\"a\"]), new Grid().Mark())", "'Grid.Cells' is not serialized")]
     [InlineData("List<Discount>", "[new Percent(15)]", "a 'Percent' is serialized as its base type 'Discount'")]
-    public async Task A_loss_is_reported_once_or_refused_with_the_check_level(string type, string value, string words)
+    public async Task An_action_that_loses_data_is_refused(string type, string value, string words)
     {
         var events = new List<StoreEvent>();
-        var reporting = await TwoProjects.Build(Domain, Action(type, value));
-        Assert.Equal(3, await reporting.Call<Task<long>>("Dispatch", arguments: events));
-        Assert.Contains(words, Assert.Single(events.OfType<ValueNotSerialized>()).Message, StringComparison.Ordinal);
-
-        var refusing = await TwoProjects.Build(Domain, Action(type, value), level: "0.6");
+        var refusing = await TwoProjects.Build(Domain, Action(type, value));
         var refused = await Assert.ThrowsAsync<ActionRefusedException>(() => refusing.Call<Task<long>>("Dispatch", arguments: events));
         Assert.Contains(words, refused.Message, StringComparison.Ordinal);
     }
@@ -124,7 +120,7 @@ public sealed class DomainTypeTests
     [InlineData("Lines", "new Lines(new[] { 1 }.Where(new HashSet<int>().Add))")]
     public async Task Getters_that_throw_or_change_are_no_loss(string type, string value)
     {
-        var build = await TwoProjects.Build(Domain, Action(type, value), level: "0.6");
+        var build = await TwoProjects.Build(Domain, Action(type, value));
         Assert.Equal(3, await build.Call<Task<long>>("Dispatch", arguments: new List<StoreEvent>()));
     }
 
@@ -144,34 +140,29 @@ public sealed class DomainTypeTests
     }
 
     [Fact]
-    public async Task A_state_that_loses_data_is_not_saved_and_its_snapshot_is_reported_or_refused()
+    public async Task A_state_that_loses_data_is_not_saved_and_its_snapshot_is_refused()
     {
         const string Program = """
             public static class Program
             {
                 public static State Make() => new(new Basket().Add(3));
 
-                public static async Task Cut(List<StoreEvent> events)
+                public static async Task Cut()
                 {
                     await using var store = await TheStore.OpenAsync();
-                    store.SubscribeToEvents(events.Add);
                     store.Dispatch(new Act());
                     await store.CutAsync(new() { OlderThan = TimeSpan.Zero });
                 }
             }
             """;
-        var (build, events) = (await TwoProjects.Build(Domain, Bank + Program), new List<StoreEvent>());
+        var build = await TwoProjects.Build(Domain, Bank + Program);
         Assert.Contains("AllMembersSince = 2", Assert.Single(build.Findings).GetMessage(null), StringComparison.Ordinal);
         Assert.Contains("'Basket.Items'", RoundTrip.Of(build).Loss, StringComparison.Ordinal);
-        await build.Call<Task>("Cut", arguments: events);
-        Assert.Null(Assert.Single(events.OfType<ValueNotSerialized>()).Kind);
-
-        var refusing = await TwoProjects.Build(Domain, Bank + Program, level: "0.6");
-        await Assert.ThrowsAsync<CutRefusedException>(() => refusing.Call<Task>("Cut", arguments: events));
+        await Assert.ThrowsAsync<CutRefusedException>(() => build.Call<Task>("Cut"));
     }
 
     [Fact]
-    public async Task The_author_reduces_what_it_decodes_if_another_project_declares_the_action()
+    public async Task An_action_of_another_project_is_refused_if_its_constructor_changes_it()
     {
         var build = await TwoProjects.Build(
             "[GossipAction] public sealed partial class Act { public Act(int x) { x *= 2; X = x; } public int X { get; } }",
@@ -190,7 +181,8 @@ public sealed class DomainTypeTests
                 }
             }
             """);
-        Assert.Equal(4, await build.Call<Task<int>>("Run"));
+        var refused = await Assert.ThrowsAsync<ActionRefusedException>(() => build.Call<Task<int>>("Run"));
+        Assert.Contains("'Act' changes the value again", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -6,7 +6,7 @@ using Scuttlegen.Tests;
 
 namespace Scuttlegen.Generators.Tests.Projects;
 
-/// <summary>Mistakes that only a running store can notice. It reports them, and at the check level 0.7 refuses some.</summary>
+/// <summary>Mistakes that only a running store can notice. It reports them, or refuses the call.</summary>
 public sealed class FirstMistakeTests : IDisposable
 {
     private const string Domain = """
@@ -40,8 +40,7 @@ public sealed class FirstMistakeTests : IDisposable
         }
         """;
 
-    private static readonly Lazy<Task<TwoProjects>> Below = new(static () => TwoProjects.Build("", Domain, DomainView.SameProject, "0.6"));
-    private static readonly Lazy<Task<TwoProjects>> At = new(static () => TwoProjects.Build("", Domain, DomainView.SameProject, "0.7"));
+    private static readonly Lazy<Task<TwoProjects>> Built = new(static () => TwoProjects.Build("", Domain, DomainView.SameProject));
 
     private readonly LogRecorder _log = new();
     private readonly InMemoryNetwork _network = new();
@@ -51,9 +50,9 @@ public sealed class FirstMistakeTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     [Fact]
-    public async Task At_the_level_an_action_whose_reducer_throws_is_not_logged()
+    public async Task An_action_whose_reducer_throws_is_not_logged()
     {
-        var build = await At.Value;
+        var build = await Built.Value;
         await using var store = await OpenAsync(build, static o => o);
         var refusal = Assert.Throws<ActionRefusedException>(() => store.Dispatch([Share(build, 0)]));
         Assert.IsType<DivideByZeroException>(refusal.InnerException);
@@ -64,42 +63,30 @@ public sealed class FirstMistakeTests : IDisposable
     }
 
     [Fact]
-    public async Task Below_the_level_or_with_an_authority_it_is_logged()
+    public async Task With_an_authority_it_is_logged()
     {
-        await using var below = await OpenAsync(await Below.Value, static o => o);
-        await using var decided = await (await At.Value).Call<Task<Store<int>>>("OpenDecided");
-        await below.DispatchAsync([Share(await Below.Value, 0)], Cancel);
-        decided.Dispatch([Share(await At.Value, 0)]);
-        Assert.Single(below.History);
+        await using var decided = await (await Built.Value).Call<Task<Store<int>>>("OpenDecided");
+        decided.Dispatch([Share(await Built.Value, 0)]);
         Assert.Single(decided.History);
-        Assert.Equal(1, _log.Count(LogLevel.Error, "DivideByZeroException"));
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_peer_that_has_forgotten_its_room_key_does_not_write_plain_text_in_silence(bool isAtLevel)
+    [Fact]
+    public async Task A_peer_that_has_forgotten_its_room_key_writes_no_plain_text()
     {
-        var build = await (isAtLevel ? At : Below).Value;
+        var build = await Built.Value;
         var disk = new InMemoryFeedStorage();
         await using (var first = await OpenAsync(build, o => Encrypted(o) with { StorageFactory = _ => disk }))
             first.Dispatch([Share(build, 1)]);
 
-        var store = await OpenAsync(build, o => o with { StorageFactory = _ => disk });
-        Assert.DoesNotContain(store.Health.Problems, IsPlainText);
-        var refusal = Record.Exception(() => store.Dispatch([Share(build, 2)]));
-        Assert.Equal(isAtLevel, refusal is ActionRefusedException);
-        Assert.Equal(!isAtLevel, store.Health.Problems.Any(IsPlainText));
-        await store.DisposeAsync();
-        Assert.Equal(isAtLevel ? 0 : 1, _log.Count(LogLevel.Error, "as plain text"));
-
-        static bool IsPlainText(StoreProblem problem) => problem.Condition == StoreCondition.PlainText;
+        await using var store = await OpenAsync(build, o => o with { StorageFactory = _ => disk });
+        var refusal = Assert.Throws<ActionRefusedException>(() => store.Dispatch([Share(build, 2)]));
+        Assert.Contains("would be plain text", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task The_encrypted_update_of_a_stranger_stops_nobody()
     {
-        var build = await At.Value;
+        var build = await Built.Value;
         await using var store = await OpenAsync(build, Connected);
         await using var stranger = await OpenAsync(build, o => Encrypted(Connected(o)));
         stranger.Dispatch([Share(build, 1)]);
@@ -113,7 +100,7 @@ public sealed class FirstMistakeTests : IDisposable
     [InlineData(true, 0)]
     public async Task A_peer_that_cannot_decrypt_is_warned_if_it_sends_plain_text(bool hasAnotherKey, int warnings)
     {
-        var build = await At.Value;
+        var build = await Built.Value;
         await using var member = await OpenAsync(build, o => Encrypted(Connected(o)));
         await using var store = await OpenAsync(
             build, o => Connected(o) with { RoomCipherFactory = hasAnotherKey ? static _ => new TestCipher(2, 2) : null });
@@ -127,7 +114,7 @@ public sealed class FirstMistakeTests : IDisposable
     [InlineData(false)]
     public async Task A_store_without_a_storage_warns_at_closing_only_if_it_was_alone(bool isAlone)
     {
-        var build = await At.Value;
+        var build = await Built.Value;
         await using var other = await OpenAsync(build, o => isAlone ? o : Connected(o));
         await using (var store = await OpenAsync(build, Connected))
         {
@@ -142,7 +129,7 @@ public sealed class FirstMistakeTests : IDisposable
     public async Task A_long_wait_for_the_first_sync_says_why_once_and_goes_on()
     {
         var clock = new FakeTimeProvider();
-        await using var store = await OpenAsync(await At.Value, o => Connected(o) with { TimeProvider = clock });
+        await using var store = await OpenAsync(await Built.Value, o => Connected(o) with { TimeProvider = clock });
         var synced = store.Sync.WhenFirstSyncedAsync(Cancel);
         clock.Advance(TimeSpan.FromSeconds(4));
         Assert.Empty(_log.Warnings);
@@ -164,7 +151,7 @@ public sealed class FirstMistakeTests : IDisposable
     {
         using var key = Ed25519Key.Create();
         Func<StoreOptions, StoreOptions> owned = o => o.UseEd25519(key) with { Genesis = Genesis.Create(key.Peer, "board") };
-        var health = await (await At.Value).Call<Task<StoreHealth[]>>("Clear", "Program", owned);
+        var health = await (await Built.Value).Call<Task<StoreHealth[]>>("Clear", "Program", owned);
         Assert.Empty(health[0].Problems);
         Assert.Equal(StoreCondition.NoOwner, Assert.Single(health[1].Problems).Condition);
     }
@@ -176,7 +163,7 @@ public sealed class FirstMistakeTests : IDisposable
     {
         using var key = Ed25519Key.Create();
         var genesis = Genesis.Create(key.Peer, "board", role);
-        await using var store = await OpenAsync(await At.Value, o => o.UseEd25519(key) with { Genesis = genesis });
+        await using var store = await OpenAsync(await Built.Value, o => o.UseEd25519(key) with { Genesis = genesis });
         Assert.Equal(warnings, _log.Count(LogLevel.Warning, "everybody may write"));
     }
 

@@ -37,12 +37,26 @@ internal sealed record RoundTrip(string Written, string Read, string Bytes, stri
             return new(written, Show(table.ReadState(ref saved)), Convert.ToHexString(writer.Written), loss);
         }
 
-        var (kind, losses) = (table.KindOf((IGossipAction)value), new List<ValueNotSerialized>());
-        var payload = new ActionEncoder<TState>(table).EncodeNew(kind, value, losses);
+        var kind = table.KindOf((IGossipAction)value);
+        var (payload, lost) = Encode(table, kind, value);
         var reader = new CborReader(payload);
         var read = Show(table.Read(kind, ref reader));
         Assert.False(read != written && table.RoundTripsExactly(kind), $"The author reduces {written}, and others {read}.");
-        return new(written, read, Convert.ToHexString(payload), losses.SingleOrDefault()?.Reason);
+        return new(written, read, Convert.ToHexString(payload), lost);
+    }
+
+    /// <summary>The bytes of an action, also if a store refuses to log them.</summary>
+    private static (byte[] Payload, string? Loss) Encode<TState>(ReplayTable<TState> table, int kind, object action)
+    {
+        var encoder = new ActionEncoder<TState>(table);
+        try
+        {
+            return (encoder.EncodeNew(kind, action).ToArray(), null);
+        }
+        catch (ActionRefusedException refused) when (refused.Message.Contains("would lose data", StringComparison.Ordinal))
+        {
+            return (encoder.Encode(kind, action).ToArray(), refused.Message);
+        }
     }
 
     public static string Show(object? value) => value switch

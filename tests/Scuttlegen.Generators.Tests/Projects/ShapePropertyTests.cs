@@ -49,7 +49,9 @@ public sealed class ShapePropertyTests
     private static RoundTrip? Check(RandomShape shape, DomainView view, TwoProjects build)
     {
         var found = build.Findings.Where(finding => finding.Location.SourceTree!.FilePath.Split('.')[0] == shape.Name).ToList();
-        if (found.Exists(static finding => finding.Severity == DiagnosticSeverity.Error)) return null;
+
+        // A user can suppress SCUT3029, and the type then keeps its codec.
+        if (found.Exists(static finding => finding is { Severity: DiagnosticSeverity.Error, Id: not "SCUT3029" })) return null;
         var trip = RoundTrip.Of(build, shape.Name + ".");
         var context = $"{view}: {trip}\n{string.Join('\n', found)}\n{shape.Domain}\n{shape.Application}";
         Assert.True(trip.IsWhole || found.Exists(static finding => finding.Id is "SCUT3029" or "SCUT3030"), "Not reported. " + context);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Runtime.Loader;
 using Microsoft.CodeAnalysis;
@@ -28,12 +27,11 @@ internal sealed record TwoProjects(ImmutableArray<Diagnostic> Findings, Assembly
         + "global using System.Collections.ObjectModel; global using System.Linq; global using System.Threading.Tasks; "
         + "global using Scuttlegen; global using Scuttlegen.Tables; global using Scuttlegen.Wire;");
 
-    public static Task<TwoProjects> Build(
-        string domain, string application, DomainView view = DomainView.ReferenceAssembly, string? level = null) =>
-        Build([("Domain.cs", domain)], [("Application.cs", application)], view, level);
+    public static Task<TwoProjects> Build(string domain, string application, DomainView view = DomainView.ReferenceAssembly) =>
+        Build([("Domain.cs", domain)], [("Application.cs", application)], view);
 
     public static async Task<TwoProjects> Build(
-        IEnumerable<(string, string)> domain, IEnumerable<(string, string)> application, DomainView view, string? level = null)
+        IEnumerable<(string, string)> domain, IEnumerable<(string, string)> application, DomainView view)
     {
         var context = new AssemblyLoadContext(name: null);
         var compilation = Compile(view == DomainView.SameProject ? application.Concat(domain) : application);
@@ -49,7 +47,7 @@ internal sealed record TwoProjects(ImmutableArray<Diagnostic> Findings, Assembly
         }
 
         var cancellation = TestContext.Current.CancellationToken;
-        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], [], GeneratorRun.ParseOptions, new Options(level))
+        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], [], GeneratorRun.ParseOptions)
             .RunGeneratorsAndUpdateCompilation(compilation, out var output, out var crashes, cancellation);
         GeneratorRun.AssertNoCrash(crashes);
         return new(await Analyze(output, built), context.LoadFromStream(new MemoryStream(Emit(output))));
@@ -90,20 +88,5 @@ internal sealed record TwoProjects(ImmutableArray<Diagnostic> Findings, Assembly
             || (found is { Severity: DiagnosticSeverity.Warning, Location.SourceTree: { } tree } && GossipGenerator.IsGenerated(tree)));
         Assert.True(!faults.Any(), string.Join('\n', faults.Take(10)));
         return image.ToArray();
-    }
-
-    internal sealed class Options(string? level) : AnalyzerConfigOptionsProvider
-    {
-        public override AnalyzerConfigOptions GlobalOptions { get; } = new Properties(level);
-
-        public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) => GlobalOptions;
-
-        public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) => GlobalOptions;
-    }
-
-    private sealed class Properties(string? level) : AnalyzerConfigOptions
-    {
-        public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value) =>
-            (value = key == "build_property.ScuttlegenCheckLevel" ? level : null) is not null;
     }
 }

@@ -47,16 +47,24 @@ public sealed class GroupTests
     }
 
     [Fact]
-    public async Task A_reducer_that_throws_undoes_all()
+    public async Task A_reducer_that_throws_after_a_late_update_undoes_all()
     {
-        await using var store = await BankStore.OpenAsync(cancellationToken: Cancel);
+        var network = new InMemoryNetwork();
+        var link = network.Connect();
+        link.Disconnect();
+        await using var late = await BankStore.OpenAsync(o => o.AllowUnsigned().UseTransport(link), Cancel);
+        await using var store = await BankStore.OpenAsync(o => o.AllowUnsigned().UseTransport(network.Connect()), Cancel);
         var told = new ConcurrentQueue<ReducerThrew>();
         using var subscription = store.SubscribeToEvents(happened =>
         {
             if (happened is ReducerThrew threw) told.Enqueue(threw);
         });
-        var stamp = store.Dispatch(new Deposited("Ann", 10), new Deposited("Bob", -1), new Deposited("Cat", 5));
-        Assert.Empty(store.State.Accounts);
+        late.Dispatch(new Deposited("Bob", int.MaxValue));
+        store.Dispatch(new Deposited("Ann", 1));
+        var stamp = store.Dispatch(new Deposited("Ann", 10), new Deposited("Bob", 1), new Deposited("Cat", 5));
+        link.Reconnect();
+        await Eventually.Holds(() => store.State["Bob"] == int.MaxValue);
+        Assert.Equal((1, 0), (store.State["Ann"], store.State["Cat"]));
         Assert.Equal(
             (UnappliedReason.Exception, "Deposited"),
             Assert.Single(store.History.Unapplied()) is var (_, cause) ? (cause.Reason, cause.Kind) : default);

@@ -60,15 +60,21 @@ public sealed class GuardTests
     [Fact]
     public async Task A_guard_that_throws_is_told_of_as_a_reducer_that_throws()
     {
-        await using var store = await SeatStore.OpenAsync(cancellationToken: Cancel);
+        var network = new InMemoryNetwork();
+        await using var store = await SeatStore.OpenAsync(o => o.AllowUnsigned().UseTransport(network.Connect()), Cancel);
+
+        // This author has no guard, and writes its notes as Seated.
+        var table = new Scuttlegen.Tests.LedgerTable { Name = nameof(SeatStore), KindNames = ["A", "B", "C", nameof(Seated)] };
+        await using var author = await Scuttlegen.Tests.LedgerStore.OpenAsync(
+            o => o.AllowUnsigned().UseTransport(network.Connect()), table);
         var told = new TaskCompletionSource<ReducerThrew>();
         using var subscription = store.SubscribeToEvents(happened =>
         {
             if (happened is ReducerThrew threw) told.TrySetResult(threw);
         });
-        var stamp = store.Dispatch(new Seated(""));
-        Assert.Equal(Seats.Initial, store.State);
+        var stamp = author.Dispatch(new Scuttlegen.Tests.Noted(""));
         Assert.Equal((stamp, "Seated"), ((await told.Task.WaitAsync(Cancel)).Stamp, (await told.Task).Kind));
+        Assert.Equal(Seats.Initial, store.State);
     }
 
     private static Mill Fold(Mill state, params object[] actions)

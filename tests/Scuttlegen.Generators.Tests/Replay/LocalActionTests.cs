@@ -4,6 +4,9 @@ using Scuttlegen.Tests;
 
 namespace Scuttlegen.Generators.Tests.Replay;
 
+[GossipStore(typeof(Chat), HasAuthority = true)]
+public sealed partial class ConfirmedChatStore;
+
 /// <summary>Local actions: in the order, and nowhere else.</summary>
 public sealed class LocalActionTests
 {
@@ -81,7 +84,8 @@ public sealed class LocalActionTests
     [Fact]
     public async Task Each_whose_reducer_throws_is_told_of()
     {
-        await using var store = await ChatStore.OpenAsync(cancellationToken: Cancel);
+        // A store without an authority would refuse the actions.
+        await using var store = await ConfirmedChatStore.OpenAsync(cancellationToken: Cancel);
         var told = new System.Collections.Concurrent.ConcurrentQueue<Stamp>();
         using var subscription = store.SubscribeToEvents(happened =>
         {

@@ -47,16 +47,14 @@ public sealed class StaleCodeTests
         Assert.Contains("adds 'A.Late'", Assert.Single(found).GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("0.6", "")]
-    [InlineData("0.7", "SCUT3019")]
-    public async Task An_initial_state_from_another_generator_fails_the_build_only_at_level_7(string level, string expected)
+    [Fact]
+    public async Task An_initial_state_from_another_generator_fails_the_build()
     {
-        var found = await Find(root: null, "// more", "", "partial record Draft { public static Draft Initial => new(\"\"); }", level);
-        Assert.Equal(expected, string.Concat(found.Select(static diagnostic => diagnostic.Id)));
+        var found = await Find(root: null, "// more", "", "partial record Draft { public static Draft Initial => new(\"\"); }");
+        Assert.Equal("SCUT3019", Assert.Single(found).Id);
     }
 
-    private static Task<ImmutableArray<Diagnostic>> Find(string? root, string old, string edited, string late, string level = "0.7")
+    private static Task<ImmutableArray<Diagnostic>> Find(string? root, string old, string edited, string late)
     {
         var saved = GeneratorRun.Compile([(Path.Combine(Project, "Features", "Notes", "App.cs"), Saved)]);
         var driver = CSharpGeneratorDriver.Create(
@@ -67,9 +65,7 @@ public sealed class StaleCodeTests
 
         var file = saved.SyntaxTrees[0];
         var typed = file.WithChangedText(SourceText.From(Saved.Replace(old, edited, StringComparison.Ordinal)));
-        var options = new AnalyzerOptions([], new Projects.TwoProjects.Options(level));
-        return generated.ReplaceSyntaxTree(file, typed).WithAnalyzers([new LateDeclarationAnalyzer()], options)
-            .GetAnalyzerDiagnosticsAsync();
+        return generated.ReplaceSyntaxTree(file, typed).WithAnalyzers([new LateDeclarationAnalyzer()]).GetAnalyzerDiagnosticsAsync();
     }
 
     private sealed class OtherGenerator(string source) : IIncrementalGenerator

@@ -2,7 +2,7 @@ using Scuttlegen.Generators.Tests.Projects;
 
 namespace Scuttlegen.Generators.Tests.Tables;
 
-/// <summary>A list changes, and its handler writes null into a form. The choice and the check level decide, and not the caller.</summary>
+/// <summary>A list changes, and its handler writes null into a form.</summary>
 public sealed class FormChoiceTests
 {
     private const string Rows = "[Row] public sealed partial record Part(int Id, string Name, int? Parent);";
@@ -11,27 +11,16 @@ public sealed class FormChoiceTests
         public sealed record Stock([EditedBy(AccessRole.Writer)] Table<int, Part> Parts);
         [GossipStore(typeof(Stock), StateVersion = 1)] public sealed partial class StockStore;
 
-        namespace Avalonia.Imitation
-        {
-            public static class Dispatcher
-            {
-                [System.Runtime.CompilerServices.MethodImpl(System.Runtime.CompilerServices.MethodImplOptions.NoInlining)]
-                public static void Invoke(Action call) { call(); GC.KeepAlive(call); }
-            }
-        }
-
         public static class Program
         {
-            public static async Task<bool> IsKept(string choice, bool usesToolkit)
+            public static async Task<bool> IsKept(string choice)
             {
                 await using var store = await StockStore.OpenAsync();
                 store.Dispatch(new Part(1, "nut", null).PrepareAdd());
                 var form = new Part(2, "bolt", Parent: 1).Edit();
                 using var parts = store.BindRows(stock => stock.Parts.Rows);
-                if (choice != "none") parts.KeepsFormValues = choice == "keep";
-                Action clear = () => form.Parent = null;
-                ((System.Collections.Specialized.INotifyCollectionChanged)parts).CollectionChanged +=
-                    (_, _) => { if (usesToolkit) Avalonia.Imitation.Dispatcher.Invoke(clear); else clear(); };
+                if (choice == "clear") parts.KeepsFormValues = false;
+                ((System.Collections.Specialized.INotifyCollectionChanged)parts).CollectionChanged += (_, _) => form.Parent = null;
                 store.Dispatch(parts[0].PreparePatch(parts[0] with { Name = "wing nut" }));
                 parts.Refresh();
                 return form.Parent == 1;
@@ -47,30 +36,13 @@ public sealed class FormChoiceTests
         }
         """;
 
-    /// <summary>Only the store's project has the level.</summary>
-    [Theory]
-    [InlineData(null, false)]
-    [InlineData("0.6", false)]
-    [InlineData("0.7", true)]
-    public async Task A_choice_holds_for_every_caller_and_the_level_sets_the_default(string? level, bool keepsByDefault)
+    [Fact]
+    public async Task A_form_keeps_its_value_unless_the_list_chooses_otherwise()
     {
-        var build = await TwoProjects.Build(Rows, Application, level: level);
+        var build = await TwoProjects.Build(Rows, Application);
 
-        Assert.Equal((true, true), await IsKeptAsync("keep"));
-        Assert.Equal((false, false), await IsKeptAsync("clear"));
-        Assert.Equal((true, keepsByDefault), await IsKeptAsync("none"));
-
-        async Task<(bool ForToolkit, bool ForOthers)> IsKeptAsync(string choice) => (
-            await build.Call<Task<bool>>("IsKept", arguments: [choice, true]),
-            await build.Call<Task<bool>>("IsKept", arguments: [choice, false]));
-    }
-
-    [Theory]
-    [InlineData("0.6", false)]
-    [InlineData("0.7", true)]
-    public async Task Without_a_store_the_level_of_the_row_sets_the_default(string level, bool keeps)
-    {
-        var build = await TwoProjects.Build(Rows, Application, DomainView.SameProject, level);
-        Assert.Equal(keeps, build.Call<bool>("IsKeptWithoutStore"));
+        Assert.True(await build.Call<Task<bool>>("IsKept", arguments: "none"));
+        Assert.False(await build.Call<Task<bool>>("IsKept", arguments: "clear"));
+        Assert.True(build.Call<bool>("IsKeptWithoutStore"));
     }
 }

@@ -23,11 +23,11 @@ public sealed class RowDeclarationTests
     [InlineData($"{Row}(int Id, [field: Range(1, 5)] int Stars);")]
     [InlineData($"{Row}(int Id, int Stars) : B(Id, Stars); public record B {{ public B(int id, [Range(1, 5)] int stars) {Body} }}")]
     [InlineData($"{Row}(int Id, Part Part); public sealed class Part {{ public Part(int id, [Range(1, 5)] int stars) {Body} }}")]
-    [InlineData($"{Row}(int Id, Part Part); public sealed record Part([Range(1, 5)] int Stars);")]
-    public async Task A_rule_that_no_guard_follows_is_reported_once(string source)
+    [InlineData($"{Row}(int Id, Part Part); public sealed record Part([Range(1, 5)] int Stars);", DiagnosticSeverity.Warning)]
+    public async Task A_rule_that_no_guard_follows_is_reported_once(string source, DiagnosticSeverity severity = DiagnosticSeverity.Error)
     {
         var found = Assert.Single((await Build.Of(source)).Findings);
-        Assert.Equal(("SCUT0033", DiagnosticSeverity.Warning), (found.Id, found.Severity));
+        Assert.Equal(("SCUT0033", severity), (found.Id, found.Severity));
     }
 
     [Fact]
@@ -56,10 +56,10 @@ public sealed class RowDeclarationTests
     }
 
     [Theory]
-    [InlineData("Find", DiagnosticSeverity.Warning)]
+    [InlineData("Find", DiagnosticSeverity.Error)]
     [InlineData("ByStarsBetween", DiagnosticSeverity.Error)]
-    [InlineData("Between", DiagnosticSeverity.Warning)]
-    [InlineData("GetType", DiagnosticSeverity.Warning)]
+    [InlineData("Between", DiagnosticSeverity.Error)]
+    [InlineData("GetType", DiagnosticSeverity.Error)]
     [InlineData("ReviewRowExtensions", DiagnosticSeverity.Error)]
     [InlineData("ByTextBetween", null)]
     [InlineData("Rows", null)]
@@ -74,20 +74,17 @@ public sealed class RowDeclarationTests
     }
 
     [Theory]
-    [InlineData(ReportDiagnostic.Error, "", DiagnosticSeverity.Warning)]
-    [InlineData(ReportDiagnostic.Error, "0.6", DiagnosticSeverity.Error)]
-    [InlineData(ReportDiagnostic.Default, "0.6", DiagnosticSeverity.Error)]
-    [InlineData(ReportDiagnostic.Default, "0.7", DiagnosticSeverity.Error)]
-    [InlineData(ReportDiagnostic.Info, "0.6", DiagnosticSeverity.Info)]
-    [InlineData(ReportDiagnostic.Suppress, "", null)]
-    public async Task Only_the_check_level_turns_new_findings_into_errors(ReportDiagnostic set, string level, DiagnosticSeverity? severity)
+    [InlineData(ReportDiagnostic.Default, DiagnosticSeverity.Error)]
+    [InlineData(ReportDiagnostic.Info, DiagnosticSeverity.Info)]
+    [InlineData(ReportDiagnostic.Suppress, null)]
+    public async Task A_hidden_index_and_a_misplaced_rule_are_errors_unless_configured(ReportDiagnostic set, DiagnosticSeverity? severity)
     {
         var compilation = GeneratorRun.Compile(
             "global using System.ComponentModel.DataAnnotations; global using Scuttlegen.Tables;",
             $"""[SortedBy("Stars", Name = "Find")] {RuleOnParameter}""");
         var options = compilation.Options.WithGeneralDiagnosticOption(ReportDiagnostic.Default);
         var found = await compilation.WithOptions(options.WithSyntaxTreeOptionsProvider(new Preset(set)))
-            .WithAnalyzers([new GossipAnalyzer()], new AnalyzerOptions([], new Project(level))).GetAnalyzerDiagnosticsAsync(Cancellation);
+            .WithAnalyzers([new GossipAnalyzer()]).GetAnalyzerDiagnosticsAsync(Cancellation);
         Assert.Equal(severity is { } both ? [both, both] : [], found.Select(static finding => finding.Severity));
     }
 
@@ -174,20 +171,5 @@ public sealed class RowDeclarationTests
         public override bool TryGetGlobalDiagnosticValue(
             string diagnosticId, CancellationToken cancellationToken, out ReportDiagnostic severity) =>
             (severity = diagnosticId is "SCUT0032" or "SCUT0033" ? set : default) != default;
-    }
-
-    private sealed class Project(string level) : AnalyzerConfigOptionsProvider
-    {
-        public override AnalyzerConfigOptions GlobalOptions { get; } = new Properties(level);
-
-        public override AnalyzerConfigOptions GetOptions(SyntaxTree tree) => GlobalOptions;
-
-        public override AnalyzerConfigOptions GetOptions(AdditionalText textFile) => GlobalOptions;
-    }
-
-    private sealed class Properties(string level) : AnalyzerConfigOptions
-    {
-        public override bool TryGetValue(string key, [NotNullWhen(true)] out string? value) =>
-            (value = key == "build_property.ScuttlegenCheckLevel" ? level : null) is not null;
     }
 }

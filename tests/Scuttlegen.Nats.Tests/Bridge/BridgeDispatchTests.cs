@@ -9,10 +9,8 @@ public sealed class BridgeDispatchTests : BridgeTest
 {
     private const string FirstPage = "command/0000000000000001";
 
-    [Theory]
-    [InlineData(6, "new", 1)]
-    [InlineData(7, "Failed", 0)]
-    public async Task The_function_runs_under_the_lock_at_the_level_and_may_call_the_store_below(int level, string expected, int warnings)
+    [Fact]
+    public async Task The_function_runs_under_the_lock_and_must_not_call_the_store()
     {
         LedgerStore? store = null;
         var offer = Offer.WithCommand<Added>("call", (_, added) =>
@@ -20,18 +18,17 @@ public sealed class BridgeDispatchTests : BridgeTest
             store!.Dispatch(added);
             return added;
         });
-        await using var opened = store = await OpenAsync(offer: offer, table: new LedgerTable { Level = level });
-        Assert.Equal(expected, await SendAsync("a", "call"));
-        Assert.Equal(expected, await SendAsync("b", "call"));
+        await using var opened = store = await OpenAsync(offer: offer);
+        Assert.Equal("Failed", await SendAsync("a", "call"));
         Assert.Equal("new", await SendAsync("c", "divide"));
-        Assert.Equal(warnings, Log.Count(LogLevel.Warning, "'Added' from an outdated state"));
+        Assert.Equal(0, Log.Count(LogLevel.Warning, "'Added' from an outdated state"));
     }
 
     [Fact]
-    public async Task At_the_level_an_action_is_made_once_and_still_signed_asynchronously()
+    public async Task An_action_is_made_once_and_still_signed_asynchronously()
     {
         var calls = 0;
-        var table = new LedgerTable { Level = 7, Signing = static (added, _, _) => new(new Added(10 * added.Amount)) };
+        var table = new LedgerTable { Signing = static (added, _, _) => new(new Added(10 * added.Amount)) };
         await using var store = await OpenAsync(offer: Offer.WithCommand<Added>("count", (_, _) => new Added(++calls)), table: table);
         Assert.Equal(("new", "repeated"), (await SendAsync("id", "count"), await SendAsync("id", "count")));
         Assert.Equal(11, store.State.Value);

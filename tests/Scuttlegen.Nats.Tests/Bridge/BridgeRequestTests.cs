@@ -50,121 +50,72 @@ public sealed class BridgeRequestTests : BridgeTest
         ("offset", "'value':'2026-06-01T10:00:00+02:00'", Same),
     ];
 
-    // Only the check level 0.7 refuses these.
-    private static readonly (string Case, string Sent, string? Read)[] DoubtfulSamples =
-    [
-        ("enum", "'value':7", Same),
-        ("name", "'value':9", Same),
-        ("flags", "'value':9", Same),
-        ("byEnum", "'value':{'9':1}", Same),
-        ("line", "'value':{'part':@,'cents':4,'count':2}", "'value':{'part':@,'note':null,'cents':4,'count':2}"),
-        ("line", "'value':{'part':@}", "'value':{'part':@,'note':null,'cents':null,'count':1}"),
-    ];
-
     private static NatsBridgeOptions<Ledger> Rate => new NatsBridgeOptions<Ledger>("ledger.north", RequestJson.Default)
         .WithCommand<Rating>("rate", static (_, rating) => new Added(rating.Votes + rating.Bonus + rating.Rank));
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(7)]
-    public async Task A_request_of_any_shape_reads_back_as_it_was_sent_or_is_malformed(int level)
+    [Fact]
+    public async Task A_request_of_any_shape_reads_back_as_it_was_sent_or_is_malformed()
     {
-        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>());
         await SendInManyShapesAsync(store, Samples);
-        Assert.Equal(0, Log.Count(LogLevel.Warning, "may lose data"));
         Assert.Equal(0, Log.Count(LogLevel.Warning, "outdated state"));
     }
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(6)]
-    public async Task Below_the_level_undefined_enums_and_missing_nullable_parameters_are_stored_and_logged_once(int level)
+    [Fact]
+    public async Task Undefined_enums_and_missing_nullable_parameters_are_refused()
     {
-        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
-        await SendInManyShapesAsync(store, DoubtfulSamples);
-        Assert.Equal(1, Log.Count(LogLevel.Warning, "DayOfWeek does not define"));
-        Assert.Equal(1, Log.Count(LogLevel.Warning, "lacks Line.Note"));
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>());
+        await SendInManyShapesAsync(store,
+        [
+            ("enum", "'value':7", null),
+            ("name", "'value':9", null),
+            ("flags", "'value':9", null),
+            ("byEnum", "'value':{'9':1}", null),
+            ("line", "'value':{'part':@,'cents':4,'count':2}", null),
+            ("line", "'value':{'part':@}", null),
+        ]);
     }
 
     [Fact]
-    public async Task At_the_level_undefined_enums_and_missing_nullable_parameters_are_refused()
+    public async Task A_missing_init_property_is_refused()
     {
-        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = 7 });
-        await SendInManyShapesAsync(store, [.. DoubtfulSamples.Select(static sample => sample with { Read = null })]);
-    }
-
-    [Theory]
-    [InlineData(6, "new", 1)]
-    [InlineData(7, "Malformed", 0)]
-    public async Task A_missing_init_property_is_logged_once_and_at_the_level_refused(int level, string expected, int warnings)
-    {
-        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
-        Assert.Equal(expected, await SendAsync("a", "echo", """{"$type":"init"}"""));
-        Assert.Equal(expected, await SendAsync("b", "echo", """{"$type":"init"}"""));
-        Assert.Equal(warnings, Log.Count(LogLevel.Warning, "lacks WithInit.Stock"));
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>());
+        Assert.Equal("Malformed", await SendAsync("a", "echo", """{"$type":"init"}"""));
     }
 
     [Fact]
-    public async Task A_member_that_JSON_cannot_set_is_refused_only_if_its_value_would_be_lost()
-    {
-        await using var store = await OpenAsync(offer: RequestJson.Echo<Basket[]>());
-        string[] lost = ["""[{"count":3}]""", """[{"items":[1]}]""", """[{"tags":["a"]}]"""];
-        foreach (var body in lost) Assert.Equal((body, "Malformed"), (body, await SendAsync("id", "echo", body)));
-        Assert.Equal("new", await SendAsync("id", "echo", """[{},{"count":"0","items":null,"tags":[],"isEmpty":true,"discount":5}]"""));
-    }
-
-    [Theory]
-    [InlineData(6, "new", 1)]
-    [InlineData(7, "Malformed", 0)]
-    public async Task A_time_without_its_offset_is_logged_once_and_at_the_level_refused(int level, string expected, int warnings)
+    public async Task A_time_without_its_offset_is_refused()
     {
         const string body = """{"$type":"offset","value":"2026-06-01T10:00:00"}""";
-        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = level });
-        Assert.Equal(expected, await SendAsync("a", "echo", body));
-        Assert.Equal(expected, await SendAsync("b", "echo", body));
-        Assert.Equal(warnings, Log.Count(LogLevel.Warning, "without an offset"));
-    }
-
-    [Theory]
-    [InlineData(6, "new", 1)]
-    [InlineData(7, "Malformed", 0)]
-    public async Task A_value_that_may_be_computed_is_logged_once_and_at_the_level_refused(int level, string expected, int warnings)
-    {
-        await using var store = await OpenAsync(offer: Rate, table: new LedgerTable { Level = level });
-        Assert.Equal("new", await SendAsync("a", "rate", """{"votes":2,"share":50}"""));
-        Assert.Equal(expected, await SendAsync("b", "rate", """{"votes":2,"share":0}"""));
-        Assert.Equal(expected, await SendAsync("c", "rate", """{"votes":2,"share":1,"counts":[]}"""));
-        Assert.Equal(warnings, Log.Count(LogLevel.Warning, "another value for Rating.Share"));
-    }
-
-    [Theory]
-    [InlineData("""{"votes":0,"share":0}""", "DivideByZeroException")]
-    [InlineData("""{"votes":2,"share":"half"}""", "JsonException")]
-    public async Task A_computed_value_that_cannot_be_compared_is_logged(string body, string cause)
-    {
-        await using var store = await OpenAsync(offer: Rate);
-        Assert.Equal("new", await SendAsync("id", "rate", body));
-        Assert.Equal(1, Log.Count(LogLevel.Warning, cause));
+        await using var store = await OpenAsync(offer: RequestJson.Echo<Shape>());
+        Assert.Equal("Malformed", await SendAsync("a", "echo", body));
     }
 
     [Fact]
-    public async Task Below_the_level_a_get_only_property_is_refused_only_if_it_is_certainly_data()
+    public async Task A_value_that_may_be_computed_is_refused()
     {
-        await using var store = await OpenAsync(offer: RequestJson.Echo<Parcel>());
-        string[] lost = ["""{"stops":[1]}""", """{"content":{"stock":1}}""", """{"width":{"meters":2}}"""];
-        foreach (var body in lost) Assert.Equal((body, "Malformed"), (body, await SendAsync("id", "echo", body)));
-        Assert.Equal("new", await SendAsync("id", "echo", """{"postage":0}"""));
+        await using var store = await OpenAsync(offer: Rate);
+        Assert.Equal("new", await SendAsync("a", "rate", """{"votes":2,"share":50}"""));
+        Assert.Equal("Malformed", await SendAsync("b", "rate", """{"votes":2,"share":0}"""));
+        Assert.Equal("Malformed", await SendAsync("c", "rate", """{"votes":2,"share":1,"counts":[]}"""));
     }
 
     [Theory]
-    [InlineData(6)]
-    [InlineData(7)]
-    public async Task A_member_with_JsonIgnore_is_ignored(int level)
+    [InlineData("""{"votes":0,"share":0}""", "Failed")]
+    [InlineData("""{"votes":2,"share":"half"}""", "Malformed")]
+    public async Task A_computed_value_that_cannot_be_compared_is_not_stored(string body, string reply)
     {
-        await using var store = await OpenAsync(offer: Rate, table: new LedgerTable { Level = level });
+        await using var store = await OpenAsync(offer: Rate);
+        Assert.Equal(reply, await SendAsync("id", "rate", body));
+        Assert.Empty(store.History);
+    }
+
+    [Fact]
+    public async Task A_member_with_JsonIgnore_is_ignored()
+    {
+        await using var store = await OpenAsync(offer: Rate);
         Assert.Equal("new", await SendAsync("id", "rate", """{"votes":2,"bonus":10,"rank":100}"""));
         Assert.Equal(3, store.State.Value);
-        Assert.Equal(0, Log.Count(LogLevel.Warning, "may lose data"));
     }
 
     private async Task SendInManyShapesAsync(Store<Ledger> store, (string Case, string Sent, string? Read)[] samples)

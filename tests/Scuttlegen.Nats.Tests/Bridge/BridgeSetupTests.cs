@@ -45,21 +45,18 @@ public sealed class BridgeSetupTests : BridgeTest
             Assert.Equal(11, store.State.Value);
         }
 
-        await using var strict = await OpenAsync(offer: RequestJson.Echo<Shape>(), table: new LedgerTable { Level = 7 });
+        await using var strict = await OpenAsync(offer: RequestJson.Echo<Shape>());
         await RunAsync("node", "requests.mjs", Server.Url);
         Assert.Equal(3, strict.History.Count);
     }
 
     [Fact]
-    public async Task Members_that_JSON_cannot_set_are_logged_and_at_the_level_refused()
+    public async Task Members_that_JSON_cannot_set_are_refused()
     {
         const string members = "cannot set Basket.Count, Basket.Items, Basket.Tags, Basket.Weight. ";
         var offer = RequestJson.Echo<Basket[]>();
-        var refused = await Assert.ThrowsAsync<ArgumentException>(() => OpenAsync(offer: offer, table: new LedgerTable { Level = 7 }));
+        var refused = await Assert.ThrowsAsync<ArgumentException>(() => OpenAsync(offer: offer));
         Assert.Contains(members, refused.Message, StringComparison.Ordinal);
-
-        await using var store = await OpenAsync(offer: offer, table: new LedgerTable { Level = 6 });
-        Assert.Equal(1, Log.Count(LogLevel.Warning, members));
     }
 
     [Fact]

@@ -9,7 +9,6 @@ namespace Scuttlegen.Nats.Tests.Bridge;
 [JsonSerializable(typeof(Shape))]
 [JsonSerializable(typeof(Basket[]))]
 [JsonSerializable(typeof(Rating))]
-[JsonSerializable(typeof(Parcel))]
 internal sealed partial class RequestJson : JsonSerializerContext
 {
     /// <summary>Offers the command "echo", which stores a request as it was read, and the value "last" with that JSON.</summary>
@@ -123,20 +122,4 @@ internal sealed class Rating
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenReading)]
     public int Rank { get; set; }
-}
-
-internal sealed record Parcel(int Grams = 1, Parcel.Length Width = default)
-{
-    private readonly List<int> _route = [];
-
-    public int Postage { get; } = 2 * Grams;
-
-    public IReadOnlyList<int> Stops => _route;
-
-    public Shape.WithSet Content { get; } = new();
-
-    internal readonly struct Length(int meters)
-    {
-        public int Meters { get; } = meters;
-    }
 }

@@ -308,7 +308,7 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
     public void An_instance_refuses_an_action_of_which_it_would_lose_a_part()
     {
         var codec = new RoomCodec<Site>(CreateTable<SiteStore>());
-        var (_, numbered) = codec.WriteAction(new Numbered("rust", 7), Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance);
+        var (_, numbered) = codec.WriteAction(new Numbered("rust", 7));
         Assert.Equal(new Numbered("rust", 7), codec.ReadAction("numbered", numbered));
         Assert.Throws<IOException>(() => codec.ReadAction("found", numbered));
         Assert.Throws<IOException>(() => codec.ReadAction("painted", numbered));

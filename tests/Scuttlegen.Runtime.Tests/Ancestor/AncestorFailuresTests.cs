@@ -12,17 +12,17 @@ public class AncestorFailuresTests
 {
     private static readonly StoreId Store = StoreId.Create("Ledger", "");
 
-    private readonly Replica<Ledger> _a = New(1);
+    private readonly Replica<Ledger> _a = New(1, table: new LedgerTable { IgnoresFailed = true });
     private readonly Replica<Ledger> _b = New(2);
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private static Replica<Ledger> New(byte number, StoreOptions? options = null)
+    private static Replica<Ledger> New(byte number, StoreOptions? options = null, LedgerTable? table = null)
     {
         var id = new byte[PeerId.Size];
         id[0] = number;
         return new Replica<Ledger>(
-            new LedgerTable(), Store, new Source(new PeerId(id), 0), options ?? new StoreOptions(), new Random(number));
+            table ?? new LedgerTable(), Store, new Source(new PeerId(id), 0), options ?? new StoreOptions(), new Random(number));
     }
 
     /// <summary>A whole turn, with a storage that never fails.</summary>

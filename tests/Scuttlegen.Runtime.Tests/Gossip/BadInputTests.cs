@@ -230,7 +230,10 @@ public class BadInputTests
     [Fact]
     public void A_reducer_that_throws_is_reported_once_however_often_it_is_replayed()
     {
-        _replica.Dispatch(LedgerTable.FailedKind, new Failed(), 0);
+        var failed = new BatchBuilder();
+        failed.TryAdd("Failed", 10, 0, [0x80]);
+        _replica.Receive(Live(failed.Seal(1)), TimeSpan.Zero);
+        _replica.EndTurn(TimeSpan.Zero);
         for (var i = 1UL; i <= 5; i++)
         {
             var builder = new BatchBuilder();

@@ -112,7 +112,7 @@ public class CutTests
         // With this logical time, the next updates of the first peer could not follow the covered part.
         var right = b.Replica.CutMaker.Draft()!.Write(new CutOptions { OlderThan = TimeSpan.Zero }, 0)!;
         List<CoveredFeed> feeds = [.. Snapshot.Read(right.Bytes).Feeds.Select(static feed => feed with { Time = feed.Time + 50 })];
-        var wrong = right with { Bytes = CutDraft<Ledger>.WriteState(NewTable(), feeds, b.Replica.State, out _), Time = right.Time + 50 };
+        var wrong = right with { Bytes = CutDraft<Ledger>.WriteState(NewTable(), feeds, b.Replica.State), Time = right.Time + 50 };
         var hashes = SnapshotChunks.HashesOf(wrong.Bytes);
         var chain = b.Replica.CutMaker.TrySign(null, wrong, null, [.. wrong.Bytes], hashes[0], 0)!;
         b.Replica.Cuts.Adopt(CutWithState<Ledger>.Read(NewTable(), null, chain, wrong.Bytes, hashes, wrong.Bytes));

@@ -12,14 +12,18 @@ public class TimeTravelTests
     [InlineData(5000)]
     public async Task Reading_backwards_gives_the_same_states_as_forwards_and_as_StateAt(int count)
     {
-        await using var store = await LedgerStore.OpenAsync();
-        for (var i = 0; i < count; i++)
+        var disk = new InMemoryFeedStorage();
+        await using (var author = await LedgerStore.OpenAsync(OnDisk, new LedgerTable { IgnoresFailed = true }))
         {
-            if (i % 3 == 0) store.Dispatch(new Multiplied((i % 5) + 2));
-            else if (i % 97 == 0) store.Dispatch(new Failed());
-            else store.Dispatch(new Added(i));
+            for (var i = 0; i < count; i++)
+            {
+                if (i % 3 == 0) author.Dispatch(new Multiplied((i % 5) + 2));
+                else if (i % 97 == 0) author.Dispatch(new Failed());
+                else author.Dispatch(new Added(i));
+            }
         }
 
+        await using var store = await LedgerStore.OpenAsync(OnDisk);
         var history = store.History;
         store.Dispatch(new Added(77));
         var forwards = history.WithStates().ToList();
@@ -32,6 +36,8 @@ public class TimeTravelTests
         for (var i = 0; i < count; i += 1 + (count / 50))
             Assert.Equal(forwards[i].State.Value, history.StateAt(forwards[i].Update.Stamp).Value);
         Assert.Equal(history.InitialState.Value, history.StateAt(default).Value);
+
+        StoreOptions OnDisk(StoreOptions options) => options with { StorageFactory = _ => disk };
     }
 
     [Fact]

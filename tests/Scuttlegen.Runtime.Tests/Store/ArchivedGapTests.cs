@@ -61,5 +61,5 @@ public sealed class ArchivedGapTests
 
     private static async Task<LedgerStore> OpenAsync(MemoryArchive archive, Func<StoreOptions, StoreOptions> configure) =>
         await LedgerStore.OpenAsync(
-            o => configure(o).AllowUnsigned().UseTransport(new MemoryArchiveTransport(archive)), new LedgerTable { Level = 7 });
+            o => configure(o).AllowUnsigned().UseTransport(new MemoryArchiveTransport(archive)));
 }

@@ -12,23 +12,19 @@ public sealed class ArchivedStatusTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _archive.DisposeAsync();
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(6)]
-    public async Task A_muted_peer_and_the_others_are_stalled_until_it_restamps(int checkLevel)
+    [Fact]
+    public async Task A_muted_peer_and_the_others_are_stalled_until_it_restamps()
     {
         var clock = new RunningClock();
         await using var office = await OpenAsync();
-        await using var box = await OpenAsync(o => o with { TimeProvider = clock }, checkLevel);
+        await using var box = await OpenAsync(o => o with { TimeProvider = clock });
         clock.DaysAhead = 365;
         box.Dispatch(new Noted("early"));
         clock.DaysAhead = 0;
         await ShowsAsync(box, static status => status is { Phase: SyncPhase.Stalled, Cause: SyncCause.Clock, PendingCount: 0 });
         await ShowsAsync(office, status => status.Detail.Contains($"{box.Source:S}", StringComparison.Ordinal));
 
-        // The wait has returned in earlier releases, because the archive has the update.
-        if (checkLevel == 0) await box.Sync.WhenUpToDateAsync(Cancel).WaitAsync(Eventually.Patience, Cancel);
-        else Assert.False(box.Sync.Status.EndsWaits);
+        Assert.False(box.Sync.Status.EndsWaits);
 
         Assert.Equal(1, await box.Sync.RestampAsync(Cancel));
         await Eventually.Holds(() => office.State.Notes.Count == 1);
@@ -121,8 +117,8 @@ public sealed class ArchivedStatusTests : IAsyncDisposable
     private static ValueTask<LedgerStore> OpenCompactableAsync(MemoryArchiveTransport transport) =>
         LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(transport), new LedgerTable { HashesStates = true });
 
-    private async Task<LedgerStore> OpenAsync(Func<StoreOptions, StoreOptions>? configure = null, int checkLevel = 0) =>
+    private async Task<LedgerStore> OpenAsync(Func<StoreOptions, StoreOptions>? configure = null) =>
         await LedgerStore.OpenAsync(
             o => (configure?.Invoke(o) ?? o).AllowUnsigned().UseTransport(new MemoryArchiveTransport(_archive, _network)),
-            new LedgerTable { IsOrderedByClock = true, Level = checkLevel });
+            new LedgerTable { IsOrderedByClock = true });
 }

@@ -309,15 +309,18 @@ public class StoreFaultTests
     [Fact]
     public async Task A_reducer_that_throws_makes_a_no_op_and_an_event()
     {
-        await using var store = await LedgerStore.OpenAsync();
+        var network = new InMemoryNetwork();
+        await using var store = await LedgerStore.OpenAsync(o => o.AllowUnsigned().UseTransport(network.Connect()));
+        await using var author = await LedgerStore.OpenAsync(
+            o => o.AllowUnsigned().UseTransport(network.Connect()), new LedgerTable { IgnoresFailed = true });
         var threw = new TaskCompletionSource<ReducerThrew>();
         using var events = store.SubscribeToEvents(happened =>
         {
             if (happened is ReducerThrew it) threw.TrySetResult(it);
         });
-        var stamp = store.Dispatch(new Failed());
-        store.Dispatch(new Added(1));
-        Assert.Equal(2, store.State.Value);
+        var stamp = author.Dispatch(new Failed());
+        author.Dispatch(new Added(1));
+        await Eventually.Holds(() => store.State.Value == 2);
         var told = await threw.Task.WaitAsync(Cancel);
         Assert.Equal(stamp, told.Stamp);
         Assert.Equal("Failed", told.Kind);

@@ -112,8 +112,13 @@ public class StorePortTests
     [Fact]
     public async Task A_logger_that_throws_does_not_stop_the_store()
     {
-        await using var store = await LedgerStore.OpenAsync(o => o with { LoggerFactory = new Throwing() });
-        store.Dispatch(new Failed());
+        var network = new InMemoryNetwork();
+        await using var store = await LedgerStore.OpenAsync(
+            o => o.AllowUnsigned().UseTransport(network.Connect()) with { LoggerFactory = new Throwing() });
+        await using var author = await LedgerStore.OpenAsync(
+            o => o.AllowUnsigned().UseTransport(network.Connect()), new LedgerTable { IgnoresFailed = true });
+        author.Dispatch(new Failed());
+        await Eventually.Holds(() => store.History.Count == 1);
         await store.DispatchAsync(new Added(1), Cancel);
         Assert.Equal(2, store.State.Value);
     }

@@ -8,12 +8,14 @@ public sealed class UnappliedTests
     [Fact]
     public void Updates_whose_reducer_throws_are_listed_with_the_exception()
     {
-        var peer = new Lab(1).Add(1);
+        var lab = new Lab(1);
+        var (peer, reader) = (lab.Add(1, table: new LedgerTable { IgnoresFailed = true }), lab.Add(2));
         peer.Write(1);
         var failed = peer.Replica.Dispatch(LedgerTable.FailedKind, new Failed(), 0);
         peer.Write(2);
         var last = peer.Replica.Dispatch(LedgerTable.FailedKind, new Failed(), 0);
-        var history = peer.Replica.GetHistory();
+        lab.Run(5);
+        var history = reader.Replica.GetHistory();
         Assert.Equal([failed, last], history.Unapplied().Select(item => item.Update.Stamp));
         var group = Assert.Single(history.SummarizeUnapplied());
         Assert.Equal((2L, failed, last), (group.Count, group.First, group.Last));

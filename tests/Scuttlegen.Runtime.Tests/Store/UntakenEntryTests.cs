@@ -21,26 +21,24 @@ public sealed class UntakenEntryTests : IAsyncDisposable
     }
 
     [Theory]
-    [InlineData(true, 6)]
-    [InlineData(true, 7)]
-    [InlineData(false, 6)]
-    [InlineData(false, 7)]
-    public async Task A_lost_entry_stalls_a_peer_and_holds_its_waits_from_level_7(bool isDeleted, int level)
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_lost_entry_stalls_a_peer_and_holds_its_waits(bool isDeleted)
     {
         await WriteAsync();
         if (isDeleted) await _archive.RemoveAsync([4], Cancel);
         else _archive.Damage(4, ^(TestSigner.Size + 3)); // In the update. A later signature makes up for a damaged one.
-        await using var reader = await OpenAsync(table: new LedgerTable { Level = level });
+        await using var reader = await OpenAsync();
 
         var obstacle = await reader.Sync.TryCatchUpAsync(Cancel);
 
         Assert.Equal((SyncPhase.Stalled, SyncCause.Archive), (obstacle?.Phase, obstacle?.Cause));
         Assert.Contains(isDeleted ? "The archive lacks" : "entry 4 of the archive", Assert.Single(reader.Health.Problems).Message);
-        Assert.Equal((level < 7, level < 7), (obstacle!.HasSynced, obstacle.EndsWaits));
+        Assert.Equal((false, false), (obstacle!.HasSynced, obstacle.EndsWaits));
         _clock.Jump(TimeSpan.FromDays(1));
         await reader.DispatchAsync(new Added(1), Cancel);
         await reader.FlushAsync(Cancel);
-        await Eventually.Holds(() => reader.Sync.TimeSinceSync < TimeSpan.FromDays(1) == level < 7);
+        await Eventually.Holds(() => reader.Sync.TimeSinceSync >= TimeSpan.FromDays(1));
     }
 
     /// <summary>A reading forgets the entries that the store has taken, and all but the first that it has not.</summary>
@@ -84,8 +82,7 @@ public sealed class UntakenEntryTests : IAsyncDisposable
         await WriteAsync();
         var agrees = false;
         await using var reader = await OpenAsync(table: new LedgerTable { Admitting = (_, _, _) => new(Volatile.Read(ref agrees)) });
-        await reader.Sync.WhenUpToDateAsync(Cancel);
-        Assert.Contains("[Admission]", reader.Sync.Status.Detail);
+        Assert.Contains("[Admission]", (await reader.Sync.TryCatchUpAsync(Cancel))?.Detail);
         Volatile.Write(ref agrees, true);
         await Eventually.Holds(() => reader.History.Count == Written && reader.Health.Problems.IsEmpty);
     }
@@ -110,7 +107,7 @@ public sealed class UntakenEntryTests : IAsyncDisposable
         var junk = new ArchiveEntry(new ArchiveEntryInfo(author, 0, 0, 0, 0), new byte[3]);
         await AppendAsync(copied == 0 ? junk : _archive.Entries[copied - 1]);
         await _archive.RemoveAsync([4], Cancel);
-        await using var reader = await OpenAsync(table: new LedgerTable { Level = 7 });
+        await using var reader = await OpenAsync();
 
         var obstacle = await reader.Sync.TryCatchUpAsync(Cancel);
 
@@ -125,7 +122,7 @@ public sealed class UntakenEntryTests : IAsyncDisposable
         await WriteAsync();
         await AppendAsync(_archive.Entries[3]);
         await _archive.RemoveAsync([4], Cancel);
-        await using var reader = await OpenAsync(table: new LedgerTable { Level = 7 });
+        await using var reader = await OpenAsync();
 
         Assert.Null(await reader.Sync.TryCatchUpAsync(Cancel));
         Assert.Equal(Written, reader.History.Count);

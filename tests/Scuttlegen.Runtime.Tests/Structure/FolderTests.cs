@@ -99,7 +99,7 @@ public sealed class FolderTests
             "Compaction", "Driver", "Encryption", "Events", "Generated", "History", "Ids", "Jobs", "Options", "Ports", "Sync", "Wire",
         ],
         ["Reasons"] = ["Encryption", "History", "Ids", "Jobs", "Modules", "Order", "Output", "Ports", "Wire"],
-        ["Layouts"] = ["Events", "Generated", "History", "Jobs", "Modules", "Ports", "Replica", "Wire"],
+        ["Layouts"] = ["Generated", "History", "Jobs", "Modules", "Ports", "Replica", "Wire"],
         ["Maintenance"] =
         [
             "Compaction", "Cuts", "Driver", "Events", "Generated", "History", "Ids", "Modules", "Options", "Ports", "Replica", "Wire",

@@ -4,21 +4,19 @@ namespace Scuttlegen.Testing.Tests.Simulation;
 
 public sealed class EndedFaultTests
 {
-    [Theory]
-    [InlineData(6, null)]
-    [InlineData(7, typeof(InvalidOperationException))]
-    public void Only_level_7_refuses_to_end_a_fault_that_Settle_has_ended(int level, Type? refusal)
+    [Fact]
+    public void A_fault_that_Settle_has_ended_cannot_be_ended_again()
     {
-        var network = SettledAfterFaults(level);
+        var network = SettledAfterFaults();
 
-        Assert.Equal(refusal, Record.Exception(() => network.Connect(1))?.GetType());
-        Assert.Equal(refusal, Record.Exception(() => network.Start(1))?.GetType());
+        Assert.Throws<InvalidOperationException>(() => network.Connect(1));
+        Assert.Throws<InvalidOperationException>(() => network.Start(1));
     }
 
     [Fact]
     public void New_faults_last_through_Run_and_can_be_ended()
     {
-        var network = SettledAfterFaults(level: 7);
+        var network = SettledAfterFaults();
         network.Disconnect(1);
         network.Crash(1);
         network.Start(1);
@@ -31,9 +29,9 @@ public sealed class EndedFaultTests
         Assert.Equal(new Bill(50), network.Peers[1].Process!.State);
     }
 
-    private static NetworkRun SettledAfterFaults(int level)
+    private static NetworkRun SettledAfterFaults()
     {
-        var version = new ApplicationVersion<Bill>(BillStore.TableAt(level), typeof(BillStore));
+        var version = new ApplicationVersion<Bill>(BillStore.NewTable(), typeof(BillStore));
         var network = new NetworkRun(version, new LinkFaults());
         network.AddPeer(version);
         network.AddPeer(version);

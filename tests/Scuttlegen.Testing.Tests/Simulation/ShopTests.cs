@@ -8,7 +8,7 @@ public sealed class ShopTests
     [Fact]
     public void An_action_that_only_throws_undoes_its_group_after_a_late_update()
     {
-        var network = new SimulatedNetwork<ShopStore, Shop>(peers: 2);
+        var network = new SimulatedNetwork<ShopStore, Shop>(peers: 2) { AllowsExceptions = true };
         network.Disconnect(1);
         network.Dispatch(0, new PriceSet(5));
         network.Run(TimeSpan.FromSeconds(1));

@@ -23,7 +23,7 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     public ReplicaAccess<TState> Access => driver.Access;
 
-    public HostEncoder<TState> NewEncoder() => new(Table, logger);
+    public HostEncoder<TState> NewEncoder() => new(Table);
 
     public StoreSync Sync => sync;
 

@@ -38,8 +38,8 @@ public sealed class OpenStore<TState>
     /// <exception cref="IOException">The storage, the signing key or the room key cannot be opened.</exception>
     /// <exception cref="InvalidDataException">The storage is damaged.</exception>
     /// <exception cref="InvalidOperationException">
-    /// The storage was written with another signing key. Or it holds unsigned updates and the store signs, or the other way round. Or, at
-    /// the check level 0.7, an action has changed so that its stored updates would be misread.
+    /// The storage was written with another signing key. Or it holds unsigned updates and the store signs, or the other way round. Or
+    /// an action has changed so that its stored updates would be misread.
     /// </exception>
     public static ValueTask<OpenStore<TState>> OpenAsync(
         ReplayTable<TState> table, Func<StoreOptions, StoreOptions>? configure, CancellationToken cancellationToken)

@@ -99,7 +99,7 @@ public sealed class SteppedReplica<TState>
     public TState FinalState => _replica.Order is null ? State : _replica.ConfirmedState;
 
     /// <summary>The updates that led to the state.</summary>
-    public History<TState> History => _replica.GetHistory().ForApplication();
+    public History<TState> History => _replica.GetHistory();
 
     /// <summary>A hash of all updates that the peer holds. Peers with equal hashes hold the same updates.</summary>
     public ulong DigestHash => _replica.DigestHash;

@@ -47,7 +47,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     public TState State => _driver.State;
 
     /// <summary>A snapshot of the history, in the order of stamps. It does not change when the store does.</summary>
-    public History<TState> History => _driver.Access.Read(static replica => replica.GetHistory()).ForApplication();
+    public History<TState> History => _driver.Access.Read(static replica => replica.GetHistory());
 
     /// <summary>
     /// The source under which this peer writes. It changes if two copies of this peer's storage have been used to write under the same
@@ -223,10 +223,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
         where TRow : class, Tables.IRow<TRow>
     {
         ArgumentNullException.ThrowIfNull(selector);
-        return new(refresh => Subscribe(_ => refresh(), Delivery.Captured), () => selector(State))
-        {
-            KeepsFormValues = Tables.LookupChange.DefaultAt(_driver.Table.CheckLevel),
-        };
+        return new(refresh => Subscribe(_ => refresh(), Delivery.Captured), () => selector(State));
     }
 
     /// <summary>

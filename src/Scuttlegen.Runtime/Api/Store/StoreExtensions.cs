@@ -2,7 +2,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Extensions;
 
-/// <summary>Further methods of stores. Check level 0.8 imports their namespace.</summary>
+/// <summary>Further methods of stores. The package imports their namespace.</summary>
 public static class StoreExtensions
 {
 #pragma warning disable RS0026 // The overloads differ in a required parameter.

@@ -32,13 +32,12 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
             throw new ArgumentException("Backups is set, but this storage cannot be backed up. Use UseSqlite with a file for each store.");
         if (replica.Context.Options.SyncsWithSameKey && storage is ISharedStorage)
             throw new ArgumentException("Remove SyncsWithSameKey: the tabs that share this storage hold no further copy of its updates.");
-        if (replica.Table.BuildError is { } error) logger.BuiltDespiteError(error);
         if (hosting is not null && storage is IBatchLookup lookup) Modules.Add(hosting.CreateModules(replica, lookup, logger));
         Saver = HotReloadHandler.HasReloaded ? null : StateSaver<TState>.TryCreate(replica, storage, logger);
-        if (!OperatingSystem.IsBrowser() && replica.Table.UnloadsHistory && hosting is null && storage is IIndexedStorage indexed)
+        if (!OperatingSystem.IsBrowser() && hosting is null && storage is IIndexedStorage indexed)
             Unloader = await Unloader<TState>.TryCreateAsync(replica, indexed, logger, cancellationToken).ConfigureAwait(false);
         Modules.Add(Unloader, Saver);
-        if (!OperatingSystem.IsBrowser() && replica.Table.CheckLevel >= 8 && hosting is null && !replica.Context.Options.HasNoStorage)
+        if (!OperatingSystem.IsBrowser() && hosting is null && !replica.Context.Options.HasNoStorage)
             Modules.Add(new MemoryWatch<TState>(replica, logger));
 
         // Without a transport, Dispatch has tried each update before it was stored.

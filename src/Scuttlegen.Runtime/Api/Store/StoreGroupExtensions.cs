@@ -20,7 +20,7 @@ public static class StoreGroupExtensions
     /// <exception cref="ArgumentNullException">An action is <see langword="null"/>.</exception>
     /// <exception cref="ActionRefusedException">
     /// One of the actions does not belong to this store, cannot be encoded, must be signed asynchronously, or was refused by its signer or
-    /// verifier. Or all of them together are too large for one update. Without an authority or a host, and from check level 0.7,
+    /// verifier. Or all of them together are too large for one update. Without an authority or a host,
     /// it is also thrown if a reducer or guard throws.
     /// </exception>
     /// <exception cref="StoreBusyException">Too many bytes still wait to be stored.</exception>
@@ -70,7 +70,7 @@ public static class StoreGroupExtensions
     /// <exception cref="ArgumentException">There is no action, or one is <see langword="null"/>.</exception>
     /// <exception cref="ActionRefusedException">
     /// One of the actions does not belong to this store, cannot be encoded or signed, or was refused by its verifier. Or all of them
-    /// together are too large for one update. Without an authority or a host, and from check level 0.7, it is also thrown if a reducer or
+    /// together are too large for one update. Without an authority or a host, it is also thrown if a reducer or
     /// guard throws.
     /// </exception>
     /// <exception cref="StoreFaultedException">The store stopped.</exception>

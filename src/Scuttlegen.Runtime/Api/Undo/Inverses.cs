@@ -52,7 +52,7 @@ internal sealed class Inverses<TState>(ReplayTable<TState> table)
             if (update.IsGroup) bytes += _encoder.Encode(part.Kind, inverse).Length + Encoding.UTF8.GetByteCount(part.KindName);
             if (actions.Count > 0 && bytes + (BytesPerPart * (actions.Count + 1)) > WireLimits.MaxPayloadBytes) break;
             actions.Add(inverse);
-            if (step.Loss is { } loss && table.RefusesLosses)
+            if (step.Loss is { } loss)
                 return new Inversion(actions, notes, left, new UnappliedCause(UnappliedReason.NotLogged, part.KindName, Detail: loss));
             notes.AddRange(step.NewNotes);
             earlier.All.AddRange(step.NewNotes);

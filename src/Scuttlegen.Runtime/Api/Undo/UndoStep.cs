@@ -101,7 +101,7 @@ public sealed class UndoStep<TState>
     public void CallAgain() => IsUnfinished = true;
 
     /// <summary>
-    /// For the inverses of CRDTs. Says that the inverse would remove the work of others. With <c>ScuttlegenCheckLevel</c>, the stack then
+    /// For the inverses of CRDTs. Says that the inverse would remove the work of others. The stack then
     /// refuses it, and returns <paramref name="detail"/> in the cause.
     /// </summary>
     /// <exception cref="ArgumentNullException"><paramref name="detail"/> is <see langword="null"/>.</exception>

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Scuttlegen.Extensions;
 
-/// <summary>Changes one element of an immutable list, array or dictionary. Check level 0.8 imports this namespace.</summary>
+/// <summary>Changes one element of an immutable list, array or dictionary. The package imports this namespace.</summary>
 public static class ImmutableExtensions
 {
     /// <summary>Replaces the first item that matches by a changed one. Without a match, it returns the same items.</summary>

@@ -39,10 +39,8 @@ internal enum StoreCondition
     ArchiveHasLaterEntry,
     MirrorFails,
     RoomFull,
-    PlainText,
     NoOwner,
     NoRole,
-    Misreading,
     DeviceOverQuota,
     UpgradeAdvised,
     Diverged,
@@ -74,8 +72,8 @@ internal readonly struct ConditionRule(string name, ProblemSeverity severity, Sy
     /// <summary>Whether the state lacks data that other peers have, so that the first sync is not complete.</summary>
     public bool LacksData { get; init; }
 
-    /// <summary>Below this check level, waits ignore the condition, because earlier releases did not know it.</summary>
-    public int WaitsFromLevel { get; init; }
+    /// <summary>Whether a wait for the store to be up to date lasts while the condition holds.</summary>
+    public bool HoldsWaits { get; init; } = true;
 
     public bool IsLogged { get; init; } = severity > Notice;
 
@@ -93,7 +91,7 @@ internal readonly struct ConditionRule(string name, ProblemSeverity severity, Sy
         StoreCondition.Fault => new("fault", Unhealthy, phase: null),
         StoreCondition.BelowMinimumVersion => new("upgrade", Unhealthy, UpgradeRequired) { LacksData = true },
         StoreCondition.UnreadableUpdates => new("upgrade", Degraded, UpgradeRequired) { LacksData = true },
-        StoreCondition.LaterWriter => new("upgrade", Degraded, UpgradeRequired) { LacksData = true, WaitsFromLevel = 6 },
+        StoreCondition.LaterWriter => new("upgrade", Degraded, UpgradeRequired) { LacksData = true },
         StoreCondition.Halted => new("halt", Unhealthy, Stalled, SyncCause.Halted) { LacksData = true },
         StoreCondition.LockedSnapshot => new("key", Degraded, Stalled, SyncCause.MissingRoomKey) { LacksData = true },
         StoreCondition.UnreadableSnapshot => new("cut", Unhealthy, Stalled, SyncCause.MissingSnapshot) { LacksData = true },
@@ -102,24 +100,22 @@ internal readonly struct ConditionRule(string name, ProblemSeverity severity, Sy
         StoreCondition.LockedUpdates => new("key", Degraded, Stalled, SyncCause.MissingRoomKey) { LacksData = true },
         StoreCondition.ClockBehind => new("clock", Degraded, Stalled, SyncCause.Clock) { LacksData = true },
         StoreCondition.AuthorityPaused => new("authority", Unhealthy, Stalled, SyncCause.ServerPaused),
-        StoreCondition.NoBeginning => new("cut", Degraded, Stalled, SyncCause.MissingSnapshot) { LacksData = true, WaitsFromLevel = 6 },
+        StoreCondition.NoBeginning => new("cut", Degraded, Stalled, SyncCause.MissingSnapshot) { LacksData = true },
         StoreCondition.ServerStalled => new("server", Degraded, Stalled, SyncCause.ServerFailure),
         StoreCondition.ReadOnly => new("access", Degraded, Stalled, SyncCause.ReadOnly),
-        StoreCondition.Muted => new("clock", Degraded, Stalled, SyncCause.Clock) { WaitsFromLevel = 6 },
+        StoreCondition.Muted => new("clock", Degraded, Stalled, SyncCause.Clock),
         StoreCondition.StampsAhead => new("clock", Degraded, Stalled, SyncCause.Clock),
         StoreCondition.Throttled => new("server", Notice, Stalled, SyncCause.Throttled) { IsCounted = false },
         StoreCondition.DecisionFails => new("server", Degraded, Stalled, SyncCause.DecisionFailure),
         StoreCondition.NoVerdict => new("server", Degraded, Stalled, SyncCause.NoVerdict),
-        StoreCondition.WriterOverQuota => new("quota", Degraded, Stalled, SyncCause.Quota) { LacksData = true, WaitsFromLevel = 6 },
-        StoreCondition.WriterMuted => new("clock", Degraded, Stalled, SyncCause.Clock) { WaitsFromLevel = 6 },
-        StoreCondition.ArchiveNotTaken => new("archive", Degraded, Stalled, SyncCause.Archive) { LacksData = true, WaitsFromLevel = 7 },
-        StoreCondition.ArchiveHasLaterEntry => new("archive", Degraded, Stalled, SyncCause.Archive) { WaitsFromLevel = int.MaxValue },
+        StoreCondition.WriterOverQuota => new("quota", Degraded, Stalled, SyncCause.Quota) { LacksData = true },
+        StoreCondition.WriterMuted => new("clock", Degraded, Stalled, SyncCause.Clock),
+        StoreCondition.ArchiveNotTaken => new("archive", Degraded, Stalled, SyncCause.Archive) { LacksData = true },
+        StoreCondition.ArchiveHasLaterEntry => new("archive", Degraded, Stalled, SyncCause.Archive) { HoldsWaits = false },
         StoreCondition.MirrorFails => new("server", Degraded, UpToDate, SyncCause.MirrorFailure),
         StoreCondition.RoomFull => new("server", Degraded, UpToDate, SyncCause.RoomFull),
-        StoreCondition.PlainText => new("key", Degraded, phase: null) { IsError = true },
         StoreCondition.NoOwner => new("access", Degraded, phase: null) { IsError = true },
         StoreCondition.NoRole => new("access", Degraded, phase: null),
-        StoreCondition.Misreading => new("upgrade", Degraded, phase: null),
         StoreCondition.DeviceOverQuota => new("quota", Degraded, phase: null),
         StoreCondition.UpgradeAdvised => new("upgrade", Degraded, phase: null),
         StoreCondition.Diverged => new("divergence", Degraded, phase: null),

@@ -99,9 +99,6 @@ public sealed record StoreHealth
     /// <summary>How automatic backups are doing; <see langword="null"/> if they are off.</summary>
     internal BackupHealth? Backups { get; init; }
 
-    /// <summary>How this build misreads stored updates; <see langword="null"/> if nothing says that it does.</summary>
-    internal string? Misreading { get; init; }
-
     /// <summary>The problems that the sync status has found.</summary>
     internal ProblemList Found { get; init; }
 
@@ -116,7 +113,6 @@ public sealed record StoreHealth
         Add(StoreCondition.LostSnapshot, MissingCut?.Message);
         Add(StoreCondition.AuthorityPaused, AuthorityPause?.Message);
         Add(StoreCondition.NoBeginning, MissingBeginning?.Message);
-        Add(StoreCondition.Misreading, Misreading);
         Add(StoreCondition.UpgradeAdvised, UpgradeNeeded?.Message);
         Add(StoreCondition.Diverged, Divergence?.Message);
         Add(StoreCondition.DirectFramesRefused, DirectRefusal);

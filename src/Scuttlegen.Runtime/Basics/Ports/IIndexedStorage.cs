@@ -4,7 +4,7 @@ namespace Scuttlegen.Storage;
 
 /// <summary>
 /// A storage whose batches can be looked up at any time, also before a state was saved and after the storage was disposed. A store without
-/// an authority then also saves some earlier states. From <c>ScuttlegenCheckLevel</c> 0.8 on, it keeps only recent updates in memory.
+/// an authority then also saves some earlier states. It keeps only recent updates in memory.
 /// A store with an authority does so from 0.9 on.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -25,7 +25,7 @@ internal sealed class ReadBackCheck
     /// <summary>It is created on demand, so trimming removes the comparison from an application that has no such values.</summary>
     public ShownValues Shown => _shown ??= new(needsOtherFields: _isFurther);
 
-    /// <summary>The notes on the losses that 0.7.0 began to report. Only that check level refuses them.</summary>
+    /// <summary>The notes on losses in collections and hidden members. Only actions are checked for them.</summary>
     public ReadBackCheck Further => field ??= new() { _isFurther = true };
 
     /// <summary>Whether a decoded copy is needed to find the <see cref="Further"/> losses. A getter could use up a lazy sequence.</summary>

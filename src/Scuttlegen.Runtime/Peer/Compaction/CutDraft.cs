@@ -76,15 +76,14 @@ internal sealed class CutDraft<TState>(
         var forgotten = Snapshot.CountForgotten(covered);
         if (updates <= Snapshot.CountOf(before) && forgotten <= Snapshot.CountForgotten(before)) return null;
         var state = history.StateAfter(count);
-        var bytes = WriteState(Table, covered, state, out var lost, encryption: Encryption);
-        return new(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state), lost);
+        var bytes = WriteState(Table, covered, state, encryption: Encryption);
+        return new(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
     }
 
     /// <summary>Writes the state after all updates, or after the confirmed ones, so that another store can begin with it.</summary>
     /// <param name="giveUpUnreadable">Whether to write the state although it lacks data that this peer cannot read.</param>
-    /// <param name="report">Gets the data of the state that the bytes lack.</param>
     /// <inheritdoc cref="Write" path="/exception"/>
-    public StateSnapshot Export(bool giveUpUnreadable, Action<ValueNotSerialized> report)
+    public StateSnapshot Export(bool giveUpUnreadable)
     {
         if (!giveUpUnreadable && FindLoss(ulong.MaxValue) is { } loss)
         {
@@ -94,9 +93,8 @@ internal sealed class CutDraft<TState>(
         }
 
         var state = history.Confirmed is { } confirmed ? confirmed.State : history.State;
-        var bytes = WriteState(Table, covered: [], state, out var lost);
+        var bytes = WriteState(Table, covered: [], state);
         DecodedSnapshot<TState>.ReadBack(Table, bytes, StateHash.Of(Table, state));
-        if (lost is not null) report(lost);
         return new StateSnapshot(bytes);
     }
 
@@ -105,8 +103,7 @@ internal sealed class CutDraft<TState>(
     /// The state has no version, or it would be different after it was read again.
     /// </exception>
     public static ArraySegment<byte> WriteState(
-        ReplayTable<TState> table, List<CoveredFeed> covered, TState state, out ValueNotSerialized? lost, CoveredOrder? order = null,
-        RoomEncryption? encryption = null)
+        ReplayTable<TState> table, List<CoveredFeed> covered, TState state, CoveredOrder? order = null, RoomEncryption? encryption = null)
     {
         if (table.StateVersion == 0) throw new CutRefusedException($"No snapshot was made: {NoVersion}");
         using var buffer = new GrowingBuffer();
@@ -130,9 +127,7 @@ internal sealed class CutDraft<TState>(
             throw TooDeep(exception);
         }
 
-        var unsent = StateReadBack.FindLoss(table, state, writer.Written[start..], notes, out var isChanged);
-        lost = unsent is null ? null : new ValueNotSerialized(Kind: null, unsent);
-        if ((writer.Loss ?? (isChanged || table.RefusesLosses ? unsent : null)) is { } loss)
+        if ((writer.Loss ?? StateReadBack.FindLoss(table, state, writer.Written[start..], notes)) is { } loss)
             throw new CutRefusedException($"No snapshot was made, because the state would be different after it was read again: {loss}.");
         var bytes = encryption?.AllocatePlaintext(writer.Length) ?? GC.AllocateUninitializedArray<byte>(writer.Length);
         buffer.MoveTo(bytes);
@@ -156,8 +151,8 @@ internal sealed class CutDraft<TState>(
         var count = decided;
         foreach (var local in history.FindLocalActions()) count += local < count ? 1 : 0;
         var state = history.StateAfter(count);
-        var bytes = WriteState(Table, covered, state, out var lost, order, Encryption);
-        return new(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state), lost);
+        var bytes = WriteState(Table, covered, state, order, Encryption);
+        return new(bytes, StateHash.Of(Table, state), updates, forgotten, CountBytes(covered), time, Table.OwnerIn(state));
     }
 
     private void ThrowIfDataIsLost(CutOptions options, ulong time)
@@ -288,10 +283,8 @@ internal sealed class CutDraft<TState>(
 /// <param name="CoveredBytes">The size of the covered updates, in bytes.</param>
 /// <param name="Time">The highest logical time that it covers.</param>
 /// <param name="Owner">The owner of the store according to the state in it, if the state has one.</param>
-/// <param name="Lost">The data of the state that the bytes lack, if any.</param>
 internal sealed record WrittenSnapshot(
-    ArraySegment<byte> Bytes, ChainHash StateHash, ulong Updates, ulong Forgotten, ulong CoveredBytes, ulong Time, PeerId? Owner,
-    ValueNotSerialized? Lost = null);
+    ArraySegment<byte> Bytes, ChainHash StateHash, ulong Updates, ulong Forgotten, ulong CoveredBytes, ulong Time, PeerId? Owner);
 
 /// <summary>A feed at one moment.</summary>
 /// <param name="Source">The source.</param>

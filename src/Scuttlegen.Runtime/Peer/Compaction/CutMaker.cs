@@ -197,7 +197,6 @@ internal sealed class CutMaker<TState>(
             if (TrySign(before?.Chain, written, key, bytes, hashes[0], now) is { } chain)
             {
                 (attempt.Chain, attempt.CoveredUpTo) = (chain, written.Time);
-                if (written.Lost is { } lost) context.Raise(lost);
                 cuts.Adopt(CutWithState<TState>.Of(chain, bytes, hashes, decoded) with { Patch = patch, Prunes = Prunes(options) });
             }
 

@@ -5,7 +5,7 @@ using Scuttlegen.Storage;
 
 namespace Scuttlegen.Upgrades;
 
-/// <summary>Reports at the opening if this build would misread the log, and keeps the <see cref="LayoutRecord"/> current.</summary>
+/// <summary>Refuses the opening if this build would misread the log, and keeps the <see cref="LayoutRecord"/> current.</summary>
 internal sealed class LayoutWatch<TState>(Replica<TState> replica, IKeyValueStorage storage, ILogger logger) : Module
 {
     private const string Key = "layouts";
@@ -14,7 +14,6 @@ internal sealed class LayoutWatch<TState>(Replica<TState> replica, IKeyValueStor
     private readonly UsedKinds _used = replica.Parts.Timeline.Decoder.Used;
     private readonly JobLane _lane = replica.Context.Jobs.AddLane(backsOff: true);
     private LayoutRecord _record = new();
-    private string? _problem;
 
     // How many of the used kinds the record has seen.
     private int _noted;
@@ -31,7 +30,7 @@ internal sealed class LayoutWatch<TState>(Replica<TState> replica, IKeyValueStor
     }
 
     /// <summary>Compares the layouts. Call it after the log was loaded.</summary>
-    /// <exception cref="InvalidOperationException">The build would misread the log, and has the check level 0.7.</exception>
+    /// <exception cref="InvalidOperationException">The build would misread the log.</exception>
     public async ValueTask CheckAsync(CancellationToken cancellationToken)
     {
         try
@@ -47,16 +46,13 @@ internal sealed class LayoutWatch<TState>(Replica<TState> replica, IKeyValueStor
         _used.Clear();
         if (_record.Misreadings.Count == 0) return;
 
-        _problem = $"This build misreads stored updates of the store '{_table.StoreName}'. {string.Join(' ', _record.Misreadings)} "
-            + "Undo that change before this build writes such actions: add members and enum values only at the end, and give new members "
+        throw new InvalidOperationException(
+            $"This build misreads stored updates of the store '{_table.StoreName}'. {string.Join(' ', _record.Misreadings)} "
+            + "Undo that change: add members and enum values only at the end, and give new members "
             + "a default. For other changes, declare a new action. After a rollback, upgrade again. If the storage holds only test data, "
             + "delete it on all peers. If this build reads the updates as they were meant, run 'dotnet build -t:ShipWireContract', "
-            + "and build again.";
-        if (_table.RefusesMistakes) throw new InvalidOperationException(_problem);
-        logger.LayoutChanged(_problem);
+            + "and build again.");
     }
-
-    public override StoreHealth AddTo(StoreHealth health) => _problem is null ? health : health with { Misreading = _problem };
 
     public override void TurnStored(TimeSpan now)
     {

@@ -45,7 +45,7 @@ internal sealed class Admissions<TState>(
         {
             waiting.NoteAsked(intake.IsFirst(waiting));
             var updates = UpdatesIn(waiting.Source, waiting.Batch);
-            context.Jobs.Add(new AdmissionQuestion<TState>(table, waiting, updates, taken ??= history().ForApplication(), Answer));
+            context.Jobs.Add(new AdmissionQuestion<TState>(table, waiting, updates, taken ??= history(), Answer));
         }
     }
 

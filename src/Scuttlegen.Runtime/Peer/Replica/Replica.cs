@@ -91,10 +91,10 @@ internal sealed partial class Replica<TState>
         _minimumVersion = new MinimumVersionWatch<TState>(table, Output);
         _timeline.Decoder.LaterVersionSeen = _minimumVersion.Note;
         PlainText = new PlainTextGuard<TState>(Context, table, _feeds, _timeline, () => Cuts!.IsLocked);
-        _actions = new OwnActions<TState>(table, store, _own, _timeline, PlainText, Output)
+        _actions = new OwnActions<TState>(table, store, _own, _timeline, PlainText)
         {
             // An authority judges an action in another state, in which its reducer may succeed.
-            RefusesFailures = table is { RefusesMistakes: true, HasAuthority: false } && options.Hosting is null,
+            RefusesFailures = !table.HasAuthority && options.Hosting is null,
         };
         _reissuer = new Reissuer<TState>(_feeds, _encryption, _own, _timeline, Output)
         {

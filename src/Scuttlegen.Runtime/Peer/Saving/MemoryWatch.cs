@@ -47,7 +47,6 @@ internal sealed class MemoryWatch<TState>(Replica<TState> replica, ILogger logge
 
     private string ExplainLoaded()
     {
-        if (!replica.Table.UnloadsHistory) return "It has an authority. Set ScuttlegenCheckLevel to 0.9.";
         if (!_timeline.Memory.IsUnloading) return "Its storage cannot find single updates. Use UseSqlite with a file for each store.";
         if (_timeline.Halt is not null) return "Its history is halted. Remove the cause, and open the store again.";
         if (_timeline.Decoder.Verifier.ReadsFeeds) return "A verifier reads earlier updates. Use a guard instead.";

@@ -29,27 +29,22 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     /// <summary>Encodes several new actions as one payload.</summary>
     /// <param name="group">The actions.</param>
     /// <param name="sign">Signs one of the actions, if its kind has a signer. Returns the action to encode.</param>
-    /// <param name="losses">Gets what the bytes lose.</param>
     /// <exception cref="ActionRefusedException">An action is refused, or they are too large together.</exception>
-    public byte[] EncodeNew(ActionGroup group, Func<GroupPart, IGossipAction> sign, List<ValueNotSerialized> losses) =>
-        GroupCodec.Write(group, part => EncodeNew(part.Kind, sign(part), losses));
+    public byte[] EncodeNew(ActionGroup group, Func<GroupPart, IGossipAction> sign) =>
+        GroupCodec.Write(group, part => EncodeNew(part.Kind, sign(part)));
 
-    /// <summary>Encodes an action that is not logged yet, and adds to the list if it does not read back as it was.</summary>
+    /// <summary>Encodes an action that is not logged yet, and checks that it reads back as it was.</summary>
     /// <returns>The action's canonical bytes. They are valid until the next call.</returns>
-    /// <exception cref="ActionRefusedException">The action cannot be encoded, or it loses data and the store refuses that.</exception>
-    public ReadOnlySpan<byte> EncodeNew(int kind, object action, List<ValueNotSerialized> losses)
+    /// <exception cref="ActionRefusedException">The action cannot be encoded, or it would lose data.</exception>
+    public ReadOnlySpan<byte> EncodeNew(int kind, object action)
     {
         var payload = Encode(kind, action);
         if (_check.DefaultArray is { } member) DefaultArrays?.Note(table.Kinds[kind], member);
         var loss = _check.Loss ?? (_check.NeedsCopy ? CompareWithCopy(kind, payload, static notes => notes) : null);
-        var refuses = loss is null ? table.RefusesMistakes : table.RefusesLosses;
         loss ??= _check.Further.Loss ?? (_check.NeedsFurtherCopy ? CompareWithCopy(kind, payload, static notes => notes.Further) : null);
         if (loss is null) return payload;
         var name = table.Kinds[kind];
-        if (refuses)
-            throw new ActionRefusedException(name, $"The action '{name}' was not logged, because it would lose data: {loss}.");
-        losses.Add(new ValueNotSerialized(name, loss));
-        return payload;
+        throw new ActionRefusedException(name, $"The action '{name}' was not logged, because it would lose data: {loss}.");
     }
 
     /// <summary>Encodes an action.</summary>

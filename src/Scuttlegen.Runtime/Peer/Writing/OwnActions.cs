@@ -10,13 +10,11 @@ namespace Scuttlegen;
 /// <param name="own">Stamps the updates, and holds them until they are durable.</param>
 /// <param name="timeline">The history to which the updates are appended.</param>
 /// <param name="plainText">Knows whether the room is encrypted.</param>
-/// <param name="output">Gets the events.</param>
 internal sealed class OwnActions<TState>(
-    ReplayTable<TState> table, StoreId store, OwnFeed own, Timeline<TState> timeline, PlainTextGuard<TState> plainText, TurnOutput output)
+    ReplayTable<TState> table, StoreId store, OwnFeed own, Timeline<TState> timeline, PlainTextGuard<TState> plainText)
 {
     private readonly ActionEncoder<TState> _encoder = new(table) { DefaultArrays = new() };
     private readonly ImmutableArray<KindHooks> _hooks = table.Hooks;
-    private readonly LossReports _losses = new(output.Raise);
     private readonly ReducerThrewHandler _refuse = (in entry, exception) =>
         throw ActionRefusedException.Thrown(table.NameOf(entry.Kind), "reducer or guard", exception);
 
@@ -74,7 +72,6 @@ internal sealed class OwnActions<TState>(
         else
         {
             timeline.Decoder.Used.Note(kind, entry.Action);
-            plainText.HasWrittenPlainText |= plainText.WouldReveal;
             if (tag.MaxSize == 0) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
             else own.Outbox.AddTagged(table.NameOf(kind), time, entry.WallClock, payload, tag);
 
@@ -83,7 +80,6 @@ internal sealed class OwnActions<TState>(
         }
 
         judged?.Invoke(null);
-        _losses.ReportFound();
         return new Stamp(time, own.Source);
     }
 
@@ -93,7 +89,7 @@ internal sealed class OwnActions<TState>(
     public UnappliedCause? FindObstacle(int kind, object action, long wallClock, List<TState>? states)
     {
         // A reader may ask in order to disable a button. But a service without any role asks, and then turns its client away.
-        if (table.RefusesMistakes) NoteAttempt(kind, action, AccessRole.Reader);
+        NoteAttempt(kind, action, AccessRole.Reader);
         DefaultArrays.BeginUpdate(refuses: action is ActionGroup { RefusesDefaultArrays: true });
         Unwrap(ref kind, ref action);
         var name = table.NameOf(kind);
@@ -132,7 +128,7 @@ internal sealed class OwnActions<TState>(
     public (SignerContext Context, History<TState>? History) SignerInput(int kind, long wallClock)
     {
         var timestamp = DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(wallClock, 0, BatchHeader.MaxWallClock));
-        var history = HooksOf(kind).HasFlag(KindHooks.SignerHistory) ? timeline.GetHistory().ForApplication() : null;
+        var history = HooksOf(kind).HasFlag(KindHooks.SignerHistory) ? timeline.GetHistory() : null;
         return (new SignerContext(own.Source, store, timestamp), history);
     }
 
@@ -175,7 +171,6 @@ internal sealed class OwnActions<TState>(
     {
         wallClock = Math.Clamp(wallClock, 0, BatchHeader.MaxWallClock);
         payload = default;
-        _losses.Found.Clear();
 
         if (action is ActionGroup group) return ToEntry(group, wallClock, out payload);
 
@@ -183,8 +178,8 @@ internal sealed class OwnActions<TState>(
         if (kind >= table.Kinds.Length) return new LogEntry(action, kind, own.NextTime(wallClock), sequence: 0, wallClock, own.Index);
         plainText.ThrowIfRefused(kind);
         if (!_hooks.IsEmpty) action = SignIfNeeded(kind, action, wallClock);
-        payload = _encoder.EncodeNew(kind, action, _losses.Found);
-        if (!table.RoundTripsExactly(kind) || _losses.Found.Count > 0) action = timeline.Decoder.Actions.ReadOwn(kind, payload);
+        payload = _encoder.EncodeNew(kind, action);
+        if (!table.RoundTripsExactly(kind)) action = timeline.Decoder.Actions.ReadOwn(kind, payload);
         return new LogEntry(action, kind, own.NextTime(wallClock), own.Outbox.NextSequence, wallClock, own.Index);
     }
 
@@ -192,7 +187,7 @@ internal sealed class OwnActions<TState>(
     private LogEntry ToEntry(ActionGroup group, long wallClock, out ReadOnlySpan<byte> payload)
     {
         plainText.ThrowIfRefused(LogEntry.GroupKind);
-        var encoded = _encoder.EncodeNew(group, part => (IGossipAction)SignIfNeeded(part.Kind, part.Action, wallClock), _losses.Found);
+        var encoded = _encoder.EncodeNew(group, part => (IGossipAction)SignIfNeeded(part.Kind, part.Action, wallClock));
         payload = encoded;
         var decoded = timeline.Decoder.Actions.ReadOwn(LogEntry.GroupKind, encoded);
         return new LogEntry(decoded, LogEntry.GroupKind, own.NextTime(wallClock), own.Outbox.NextSequence, wallClock, own.Index);

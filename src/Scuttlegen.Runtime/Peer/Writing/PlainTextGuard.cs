@@ -3,27 +3,20 @@ using Scuttlegen.Runtime;
 
 namespace Scuttlegen;
 
-/// <summary>Notices that a peer without a room key writes into a room that it knows to be encrypted.</summary>
+/// <summary>Keeps a peer without a room key from writing into a room that it knows to be encrypted.</summary>
 /// <param name="context">The peer's options and keys.</param>
-/// <param name="table">Knows the roles, and the check level.</param>
+/// <param name="table">Knows the roles.</param>
 /// <param name="feeds">All feeds.</param>
 /// <param name="timeline">Knows the batches that cannot be decrypted.</param>
 /// <param name="isSnapshotLocked">Whether the log begins with a snapshot that cannot be decrypted.</param>
 internal sealed class PlainTextGuard<TState>(
     ModuleContext context, ReplayTable<TState> table, FeedSet feeds, Timeline<TState> timeline, Func<bool> isSnapshotLocked)
 {
-    public const string Advice = "The room is encrypted, but this store was opened without a room key. Open it with UseRoomKey.";
-
-    /// <summary>Whether this peer has written such an update since it was opened.</summary>
-    public bool HasWrittenPlainText { get; set; }
+    /// <summary>Whether the next update would be logged as plain text.</summary>
+    public bool AllowsPlainText => HasNoKey && !WouldReveal;
 
     /// <summary>Whether the next update would be plain text in an encrypted room.</summary>
-    public bool WouldReveal => HasNoKey && (HasLockedBatch || HasLockedSnapshot);
-
-    /// <summary>Whether the next update would be logged as plain text.</summary>
-    public bool AllowsPlainText => HasNoKey && !Refuses;
-
-    private bool Refuses => table.RefusesMistakes && WouldReveal;
+    private bool WouldReveal => HasNoKey && (HasLockedBatch || HasLockedSnapshot);
 
     // A host may relay an encrypted room without its key.
     private bool HasNoKey => !context.Encryption.IsOn && context.Options.Hosting is null;
@@ -34,12 +27,15 @@ internal sealed class PlainTextGuard<TState>(
     // In a signed store, only the owner makes snapshots. They replace the batches that would be the evidence.
     private bool HasLockedSnapshot => context.Options.SignerFactory is not null && isSnapshotLocked();
 
-    /// <exception cref="ActionRefusedException">The check level forbids the next update.</exception>
+    /// <exception cref="ActionRefusedException">The next update would be plain text in an encrypted room.</exception>
     public void ThrowIfRefused(int kind)
     {
-        if (!Refuses) return;
+        if (!WouldReveal) return;
         var name = table.NameOf(kind);
-        throw new ActionRefusedException(name, $"The action '{name}' was not logged, because it would be plain text. {Advice}");
+        throw new ActionRefusedException(
+            name,
+            $"The action '{name}' was not logged, because it would be plain text. The room is encrypted, but this store was opened "
+                + "without a room key. Open it with UseRoomKey.");
     }
 
     // Where everybody may write, a stranger's encrypted batch must not stop the others.

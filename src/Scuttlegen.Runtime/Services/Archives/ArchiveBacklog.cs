@@ -39,10 +39,9 @@ internal sealed class ArchiveBacklog(
     public ArchiveVerdicts Verdicts { get; } = new(intake, gossip, context);
 
     /// <summary>Whether a writer's delayed updates are still missing.</summary>
-    /// <param name="withLater">Whether those count that were archived during the delay. A fast writer may add them for ever.</param>
-    public bool IsDelayed(bool withLater) => _untaken.Values
+    public bool IsDelayed() => _untaken.Values
         .Where(static feed => feed.IsDelayed)
-        .Any(feed => Misses(feed.End.Source, withLater ? feed.End.Sequence : feed.FirstTarget));
+        .Any(feed => Misses(feed.End.Source, feed.End.Sequence));
 
     /// <summary>Says why the store cannot take a writer's archived updates; <see langword="null"/> if it can.</summary>
     public string? FindProblem() => FindGap() ?? _untaken.Values
@@ -127,7 +126,6 @@ internal sealed class ArchiveBacklog(
             End = end,
             Held = held,
             Since = now,
-            FirstTarget = FirstTargetOf(end),
         };
         if (earlier is not null) found = Continue(earlier, found, reading);
 
@@ -181,8 +179,6 @@ internal sealed class ArchiveBacklog(
         var known = Find(source);
         return known?.Held == HeldOf(source) ? known : null;
     }
-
-    private ulong FirstTargetOf(ArchiveEntryInfo end) => Find(end.Source) is { IsDelayed: true } known ? known.FirstTarget : end.Sequence;
 
     /// <summary>Whether the state lacks updates of a feed up to a sequence. Those that a fork has cut off are written again.</summary>
     private bool Misses(Source source, ulong sequence)

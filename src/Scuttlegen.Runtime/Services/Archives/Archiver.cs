@@ -268,7 +268,7 @@ internal sealed partial class Archiver : IStoreService
 
     private bool MustHurry() => _lookDue > _lookedAt + UrgentRetry && (MayBeBack() || HasDelayedUpdates());
 
-    private bool HasDelayedUpdates() => IsRead && _store.Read(_ => Backlog.IsDelayed(withLater: true));
+    private bool HasDelayedUpdates() => IsRead && _store.Read(_ => Backlog.IsDelayed());
 
     /// <summary>No new connection announces that an uplink is back. A peer that has joined may come from beyond it.</summary>
     private bool MayBeBack() => IsSilent && (Volatile.Read(ref _waiters) > 0 || _store.Joins != _joinsAtLook);

@@ -43,9 +43,6 @@ internal sealed record UntakenFeed(ArchiveEntryInfo End, ArchiveEntryInfo Entry,
     /// <summary>Since when <see cref="Held"/> has not changed.</summary>
     public TimeSpan Since { get; init; }
 
-    /// <summary>The sequence at which the archived feed ended when the store began to lag behind it.</summary>
-    public ulong FirstTarget { get; init; }
-
     /// <summary>The logical time of the entry, if that is too far ahead.</summary>
     public ulong? EarlyTime { get; init; }
 

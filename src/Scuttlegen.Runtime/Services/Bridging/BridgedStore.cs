@@ -47,9 +47,6 @@ public sealed class BridgedStore<TState>
     /// <summary>Whether the storage outlasts the process.</summary>
     public bool IsDurable => _module.IsDurable;
 
-    /// <summary>The property <c>ScuttlegenCheckLevel</c> of the store's project: 7 for 0.7, and 0 if it is not set.</summary>
-    public int CheckLevel => _driver.Table.CheckLevel;
-
     /// <inheritdoc cref="Store{TState}.State"/>
     public TState State => _driver.State;
 
@@ -79,7 +76,7 @@ public sealed class BridgedStore<TState>
     /// <summary>Dispatches a command, unless its id is known, and completes when its update is durable.</summary>
     /// <param name="id">The id that the sender has chosen.</param>
     /// <param name="request">The bytes of the request. Only a checksum is kept.</param>
-    /// <param name="prepare">Makes the action from the current state. At the check level 0.7, it runs under the store's lock.</param>
+    /// <param name="prepare">Makes the action from the current state. It runs under the store's lock.</param>
     /// <returns>
     /// Whether the id was known, and whether it belongs to another request. With a refusal, neither an update nor the id was stored.
     /// </returns>
@@ -117,9 +114,7 @@ public sealed class BridgedStore<TState>
         {
             if (_driver.Access.Read(_ => FindContent(receipt.Id)) is { } content) return (true, content != receipt.Content, false, null);
             command.ThrowIfUnhealthy();
-
-            // Below the level, the function may call the store.
-            await command.RunAsync(parse(), preparesUnderLock: readsState && _driver.Table.RefusesMistakes).ConfigureAwait(false);
+            await command.RunAsync(parse(), preparesUnderLock: readsState).ConfigureAwait(false);
             if (readsState && command.StaleKind is { } kind && _staleKinds.TryAdd(kind, true)) _logger.PreparedFromOutdatedState(kind);
             return default;
         }

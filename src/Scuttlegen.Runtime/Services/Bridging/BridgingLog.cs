@@ -8,6 +8,6 @@ internal static partial class BridgingLog
     [LoggerMessage(
         1149,
         LogLevel.Warning,
-        "A bridge made '{Kind}' from an outdated state. Set ScuttlegenCheckLevel to 0.7. If its signer is asynchronous, add a guard.")]
+        "A bridge made '{Kind}' from an outdated state, because its signer is asynchronous. Add a guard.")]
     public static partial void PreparedFromOutdatedState(this ILogger logger, string kind);
 }

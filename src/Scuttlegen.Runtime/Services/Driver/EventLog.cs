@@ -36,7 +36,6 @@ internal static class EventLog
         [typeof(UpdatesUndecryptable)] = (1026, LogLevel.Warning),
         [typeof(BodyVoided)] = (1027, LogLevel.Warning),
         [typeof(AdmissionThrew)] = (1028, LogLevel.Error),
-        [typeof(ValueNotSerialized)] = (1029, LogLevel.Error),
         [typeof(UpdatesInDoubt)] = (1030, LogLevel.Warning),
 
         // Peers that differ.

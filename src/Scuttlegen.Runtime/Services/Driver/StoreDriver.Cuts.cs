@@ -35,8 +35,7 @@ internal sealed partial class StoreDriver<TState>
             ThrowIfUnusable();
             return replica.CutMaker.Copy();
         });
-        var exported = await Task.Run(() => draft.Export(giveUpUnreadable, lost => EventLog.Write(_logger, lost)), cancellationToken)
-            .ConfigureAwait(false);
+        var exported = await Task.Run(() => draft.Export(giveUpUnreadable), cancellationToken).ConfigureAwait(false);
         foreach (var author in draft.PassedOver) _logger.UnreadablePassedOver(author);
         return exported;
     }

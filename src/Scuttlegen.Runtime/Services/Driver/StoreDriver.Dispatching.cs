@@ -115,7 +115,7 @@ internal sealed partial class StoreDriver<TState>
     private object Prepare<TAction>(Func<TState, TAction> prepare) =>
         prepare(State) ?? throw new InvalidOperationException("The function given to Dispatch returned null instead of an action.");
 
-    private bool ReportsRefusals => _notifier.HasEventSubscribers || (Table.RefusesMistakes && Options.LogsRefusals);
+    private bool ReportsRefusals => _notifier.HasEventSubscribers || Options.LogsRefusals;
 
     /// <summary>Dispatches an action. Needs the lock.</summary>
     private Stamp DispatchLocked(int kind, object action, long wallClock)

@@ -98,14 +98,6 @@ internal static partial class StoreLog
         + "To replace a registration, first call RemoveAll for the store.")]
     public static partial void RegisteredTwice(this ILogger logger, string room);
 
-    /// <summary>A build without analyzers has left out a reducer, guard or hook that has an error. The message names it.</summary>
-    [LoggerMessage(1122, LogLevel.Error, "{Reason}")]
-    public static partial void BuiltDespiteError(this ILogger logger, string reason);
-
-    /// <summary>An action has changed, so that this build misreads its stored updates. The message says how to go on.</summary>
-    [LoggerMessage(1123, LogLevel.Error, "{Reason}")]
-    public static partial void LayoutChanged(this ILogger logger, string reason);
-
     [LoggerMessage(1124, LogLevel.Warning, "The record of layouts cannot be read or stored, so changed actions may go unnoticed: {Reason}")]
     public static partial void LayoutsNotKept(this ILogger logger, string reason);
 

@@ -32,8 +32,7 @@ internal sealed class CutSchedule<TState> : Module, IStoreService
         _logger = logger;
 
         // A host's checkpoints wait for no device, so its cuts need not either.
-        var waitsForWriters = driver.Table.RefusesMistakes && driver.Options.Hosting is null;
-        if (waitsForWriters) _versions = new WriterVersions<TState>(driver, replica, storage, logger);
+        if (driver.Options.Hosting is null) _versions = new WriterVersions<TState>(driver, replica, storage, logger);
         _check = new PeriodicCheck(driver.Options.TimeProvider, FirstCheck, CheckAsync);
     }
 

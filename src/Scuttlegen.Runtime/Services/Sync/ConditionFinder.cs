@@ -68,8 +68,6 @@ internal sealed class ConditionFinder<TState>
         if (disconnection?.Refusal == ConnectionRefusal.Forbidden) Add(StoreCondition.Forbidden, disconnection.Reason);
         if (disconnection?.Refusal == ConnectionRefusal.Unauthenticated) Add(StoreCondition.Unauthenticated, disconnection.Reason);
         if (_replica.Table.IsRevokedIn(State, _replica.Self.Peer)) Add(StoreCondition.Revoked, "This key's role was taken away.");
-        if (_replica.PlainText.HasWrittenPlainText)
-            Add(StoreCondition.PlainText, $"This peer stores and sends its updates as plain text. {PlainTextGuard<TState>.Advice}");
         if (_replica.Context.Options.Genesis is null || !_replica.Table.LacksOwnerIn(State)) return;
         Add(
             StoreCondition.NoOwner,

@@ -78,8 +78,7 @@ internal sealed class Contact<TState> : Module
     /// <inheritdoc cref="SyncStatus.LastContact"/>
     public DateTimeOffset? LastContact { get; set; }
 
-    // Below the check level 0.7, a wait has to end even if a writer stays faster than this peer's quota.
-    private bool IsArchiveDelayed => _archiveAnswers && _backlog!.IsDelayed(withLater: _replica.Table.RefusesMistakes);
+    private bool IsArchiveDelayed => _archiveAnswers && _backlog!.IsDelayed();
 
     // Reading a stranger's entries, or refused ones again, leaves the archive read.
     private bool IsReadingArchive => (_gossip.ReadsElsewhere && !_isArchiveRead) || IsArchiveDelayed;

@@ -74,8 +74,6 @@ public abstract class StoreSync
     /// The authority asks no peer. It reads its archive, if it has one, and decides all updates that it can.
     /// After a crash of the authority, devices do not predict the updates of others. The call then waits until these are decided.
     /// With a host for attachments, the call also waits for pending files, unless the host refuses one.
-    /// Below the check level 0.6, the call ignores a missing beginning, updates that this peer refuses, unknown kinds inside groups, and
-    /// that only an archive has taken this peer's updates because of their dates. <see cref="TryCatchUpAsync"/> reports these.
     /// </remarks>
     /// <param name="cancellationToken">Ends the wait, which otherwise lasts for as long as the store is in another phase.</param>
     /// <inheritdoc cref="WhenFirstSyncedAsync" path="/exception"/>

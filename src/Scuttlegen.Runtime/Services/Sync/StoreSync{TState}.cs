@@ -154,7 +154,7 @@ internal sealed class StoreSync<TState> : StoreSync
         await first.ConfigureAwait(false);
         if (first != waits[0]) return obstacle;
 
-        // Below the check level 0.6, the first wait ends in spite of some obstacles.
+        // The first wait ends even if the archive has an entry that only a later version can read.
         return Status is { EndsWaits: true } last && IsBlocked(last) ? last : null;
 
         static bool IsBlocked(SyncStatus status) =>

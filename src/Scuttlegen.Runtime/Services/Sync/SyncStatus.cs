@@ -22,7 +22,7 @@ public sealed class SyncStatus
     /// <summary>Why the store is <see cref="SyncPhase.Stalled"/>. In other phases, a limit or failure that the server has named.</summary>
     public SyncCause Cause { get; internal init; }
 
-    /// <summary>Whether the store is up to date, apart from conditions that waits ignore at its check level.</summary>
+    /// <summary>Whether the store is up to date, apart from conditions that waits ignore.</summary>
     internal bool EndsWaits { get; init; }
 
     /// <summary>A sentence for logs that says why the store is in this phase. Its wording may change, so do not parse it.</summary>

@@ -340,9 +340,9 @@ internal sealed class SyncTracker<TState> : Module
         Verdicts?.Update(Contact.IsReached || IsAuthority);
     }
 
-    private bool LacksData() => _replica.AddTo(new StoreHealth()).ListConditions().Exists(each => each.Rule.LacksData && HoldsWaits(each));
+    private bool LacksData() => _replica.AddTo(new StoreHealth()).ListConditions().Exists(static each => each.Rule.LacksData);
 
-    private bool HoldsWaits(StoreProblem problem) => _replica.Table.CheckLevel >= problem.Rule.WaitsFromLevel;
+    private static bool HoldsWaits(StoreProblem problem) => problem.Rule.HoldsWaits;
 
     /// <summary>Logs the conditions, and notes whether this peer is in sync: up to date, while its pending updates advance.</summary>
     private void Sample()
@@ -355,8 +355,8 @@ internal sealed class SyncTracker<TState> : Module
         conditions.RemoveAll(each =>
             each.Condition == StoreCondition.WriterMuted || (each.Condition == StoreCondition.ClockBehind && _replica.Members.Count < 2));
 
-        // The time since the last sync can make a store unhealthy, so a new cause needs its check level.
-        conditions.RemoveAll(each => each.Cause == SyncCause.Archive && !HoldsWaits(each));
+        // The time since the last sync can make a store unhealthy. A condition that waits ignore must not do that.
+        conditions.RemoveAll(static each => !HoldsWaits(each));
         var advances = _marks is null || _marks.Changes != _sampled.Marks || _pending.Count == 0;
         _ages.Note(Contact.LastContact, advances && ChoosePhase(conditions, health, isOpen: true).Phase == SyncPhase.UpToDate);
         _sampled = (_replica.Context.Now, _marks?.Changes ?? 0);

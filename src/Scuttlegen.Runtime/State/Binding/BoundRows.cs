@@ -80,11 +80,8 @@ public sealed class BoundRows<TRow> : ReadOnlyObservableCollection<TRow>, IDispo
     /// still has the form's value. Choose <see langword="true"/> for the list of a combo box, which deselects a row that changes. Choose
     /// <see langword="false"/> if your handlers of this list clear members of forms. If you need both, bind two lists.
     /// </summary>
-    /// <remarks>
-    /// With <c>ScuttlegenCheckLevel</c> 0.7, forms keep their values by default. Below that level, the default <see langword="null"/> keeps
-    /// them only if the call comes through Avalonia, WPF, Windows Forms, .NET MAUI, WinUI or Uno.
-    /// </remarks>
-    public bool? KeepsFormValues { get; set; }
+    /// <value>The default is <see langword="true"/>.</value>
+    public bool KeepsFormValues { get; set; } = true;
 
     private FollowedRows<TRow> Rows => (FollowedRows<TRow>)Items;
 

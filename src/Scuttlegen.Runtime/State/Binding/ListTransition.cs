@@ -10,7 +10,7 @@ namespace Scuttlegen.Tables;
 /// <param name="range">The rows after the last event.</param>
 /// <param name="selected">The row that was selected before the first event.</param>
 /// <param name="keepsFormValues">See <see cref="BoundRows{TRow}.KeepsFormValues"/>.</param>
-internal sealed class ListTransition<TRow>(RowRange<TRow> range, TRow? selected, bool? keepsFormValues)
+internal sealed class ListTransition<TRow>(RowRange<TRow> range, TRow? selected, bool keepsFormValues)
     where TRow : class, IRow<TRow>
 {
     private IList? _added;

@@ -54,21 +54,6 @@ public abstract class ReplayTable<TState>
     /// <inheritdoc cref="GossipStoreAttribute.OrdersByClock" path="/summary"/>
     public virtual bool OrdersByClock => false;
 
-    /// <summary>The property <c>ScuttlegenCheckLevel</c> of the store's project: 6 for 0.6, and 0 if it is not set.</summary>
-    public virtual int CheckLevel => 0;
-
-    /// <summary>The error for which a build without analyzers has left out a marked method; usually <see langword="null"/>.</summary>
-    public virtual string? BuildError => null;
-
-    /// <summary>Whether an operation that would lose data is refused. Otherwise it is only reported.</summary>
-    internal bool RefusesLosses => CheckLevel >= 6;
-
-    /// <summary>Whether the mistakes that 0.7.0 began to report are refused, such as an own action whose reducer throws.</summary>
-    internal bool RefusesMistakes => CheckLevel >= 7;
-
-    /// <summary>Whether old updates may leave the memory while the store runs.</summary>
-    internal bool UnloadsHistory => CheckLevel >= (HasAuthority ? 9 : 8);
-
     /// <summary>
     /// The latest version of the application for which the store has reducers and guards. It may be later than
     /// <see cref="ApplicationVersion"/>.

@@ -35,7 +35,7 @@ internal sealed class EarlierState<TState>
         try
         {
             table.WriteState(Value, ref writer);
-            if ((writer.Loss ?? StateReadBack.FindLoss(table, Value, writer.Written, notes, out _)) is not null) return [];
+            if ((writer.Loss ?? StateReadBack.FindLoss(table, Value, writer.Written, notes)) is not null) return [];
 
             // A constructor may refuse the values. That must not happen later, in a replay.
             if (!notes.NeedsCopy) Decode(table, writer.Written);

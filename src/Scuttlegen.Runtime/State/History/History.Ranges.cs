@@ -7,9 +7,6 @@ public sealed partial class History<TState>
 {
     private const int RangesKeptWhenUnloading = 4;
 
-    // Whether the next read from the storage reads all ranges.
-    private volatile bool _mustReadAll;
-
     /// <inheritdoc cref="ReplayLog{TState}.Removals"/>
     internal int Removals { get; init; }
 
@@ -31,16 +28,6 @@ public sealed partial class History<TState>
     }
 
     private int UnloadedCount => _unloaded?.Count ?? 0;
-
-    /// <summary>
-    /// Call this before the application gets the history. Below check level 0.8, its first read from the storage then reads all ranges. So
-    /// a loop that has begun ends normally, even if the log is pruned or its file is moved meanwhile.
-    /// </summary>
-    internal History<TState> ForApplication()
-    {
-        _mustReadAll = _table.CheckLevel < 8;
-        return this;
-    }
 
     /// <summary>The entry at an index.</summary>
     internal ref readonly LogEntry EntryAt(int index) => ref EntriesFrom(index, index + 1)[0];
@@ -137,19 +124,6 @@ public sealed partial class History<TState>
     }
 
     private LogView ReadRange(int range)
-    {
-        ReadAllIfDue();
-        return DecodeRange(range);
-    }
-
-    private void ReadAllIfDue()
-    {
-        if (!_mustReadAll) return;
-        for (var range = 0; range < _unloaded?.Ranges.Length; range++) DecodeRange(range);
-        _mustReadAll = false;
-    }
-
-    private LogView DecodeRange(int range)
     {
         // Two threads must not each fill slots of their own.
         if (_decoded is null)

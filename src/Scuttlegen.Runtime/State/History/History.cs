@@ -140,7 +140,6 @@ public sealed partial class History<TState> : IReadOnlyCollection<Update>
     /// </summary>
     public IEnumerable<(Update Update, TState State)> WithStatesBackwards()
     {
-        ReadAllIfDue();
         for (var end = Count; end > 0;)
         {
             var checkpoint = FindCheckpoint(end - 1);

@@ -63,7 +63,7 @@ internal sealed record SavedState<TState>(TState State, SavedLog Log)
         if (table.HasAuthority) writer.WriteBytes(Log.Order);
         var start = writer.Length;
         table.WriteState(State, ref writer);
-        loss = writer.Loss ?? StateReadBack.FindLoss(table, State, writer.Written[start..], notes, out _);
+        loss = writer.Loss ?? StateReadBack.FindLoss(table, State, writer.Written[start..], notes);
         if (loss is not null) return [];
         if (!OperatingSystem.IsBrowser() && !EarlierRanges.IsEmpty)
             SavedRanges.Write(EarlierRanges, table, stateBytes: writer.Length - start, ref writer);

@@ -11,21 +11,17 @@ internal static class StateReadBack
     /// <param name="state">The state.</param>
     /// <param name="bytes">Its compact form.</param>
     /// <param name="notes">The codec's notes from writing those bytes.</param>
-    /// <param name="isChanged">Whether the copy even has other bytes, or cannot be read.</param>
-    public static string? FindLoss<TState>(
-        ReplayTable<TState> table, TState state, ReadOnlySpan<byte> bytes, ReadBackCheck notes, out bool isChanged)
+    public static string? FindLoss<TState>(ReplayTable<TState> table, TState state, ReadOnlySpan<byte> bytes, ReadBackCheck notes)
     {
-        isChanged = false;
         if (!notes.NeedsCopy) return notes.Loss;
         var (ofState, ofCopy) = (new ReadBackCheck(), new ReadBackCheck());
         try
         {
-            isChanged = StateHash.Of(table, Read(bytes), ofCopy) != StateHash.Of(table, state, ofState);
+            var isChanged = StateHash.Of(table, Read(bytes), ofCopy) != StateHash.Of(table, state, ofState);
             return isChanged ? notes.ChangedBytes : notes.Loss ?? ofState.FindLostMember(ofCopy, bytes, CopyAgain);
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            isChanged = true;
             return ReadBackCheck.Describe(exception);
         }
 

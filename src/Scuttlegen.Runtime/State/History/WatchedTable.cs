@@ -26,10 +26,6 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override ImmutableArray<string> RetiredKinds => table.RetiredKinds;
 
-    public override int CheckLevel => table.CheckLevel;
-
-    public override string? BuildError => table.BuildError;
-
     public override ImmutableArray<Type> ActionTypes => table.ActionTypes;
 
     public override string Contract => table.Contract;

@@ -88,7 +88,7 @@ public sealed class BoundSummaries<TSummary> : ReadOnlyObservableCollection<KeyV
     /// Whether a form ignores a <see langword="null"/> that is written while this list changes. The choices and the default are those of
     /// <see cref="BoundRows{TRow}.KeepsFormValues"/>.
     /// </summary>
-    public bool? KeepsFormValues { get; set; }
+    public bool KeepsFormValues { get; set; } = true;
 
     /// <summary>
     /// Opens the selected room in a bound room. If your code sets the <see cref="BoundRoom{T}.Name"/> of that, the selection follows.

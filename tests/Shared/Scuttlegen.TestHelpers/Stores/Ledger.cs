@@ -90,10 +90,6 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
 
     public override AccessRole RoleIn(Ledger state, PeerId peer) => Strangers.Contains(peer) ? AccessRole.None : AccessRole.Writer;
 
-    public int Level { get; init; }
-
-    public override int CheckLevel => Level;
-
     public override ImmutableArray<KindHooks> Hooks =>
         HooksOfAdded == KindHooks.None ? [] : [HooksOfAdded, KindHooks.None, KindHooks.None, KindHooks.None];
 

@@ -1,5 +1,4 @@
 using System.Reflection;
-using Microsoft.Extensions.Logging;
 using Scuttlegen.People;
 using Scuttlegen.Runtime;
 using Scuttlegen.Tables;
@@ -10,9 +9,8 @@ namespace Scuttlegen.Hosting;
 internal readonly record struct EncodedAction(string Kind, byte[] Payload);
 
 /// <summary>Encodes the updates that a host makes in its own rounds. Only one thread may use it at a time.</summary>
-internal sealed class HostEncoder<TState>(ReplayTable<TState> table, ILogger logger)
+internal sealed class HostEncoder<TState>(ReplayTable<TState> table)
 {
-    private readonly LossReports _losses = new(happened => EventLog.Write(logger, happened));
     private readonly ActionKinds<TState> _kinds = new(table);
     private readonly ActionEncoder<TState> _encoder = new(table);
     private readonly HashSet<Type> _forOwners = [];
@@ -29,12 +27,9 @@ internal sealed class HostEncoder<TState>(ReplayTable<TState> table, ILogger log
     public EncodedAction Encode(params IEnumerable<IGossipAction> actions)
     {
         var group = _kinds.Join(actions);
-        _losses.Found.Clear();
-        EncodedAction encoded = group.Parts is [var only]
-            ? new(only.KindName, _encoder.EncodeNew(only.Kind, only.Action, _losses.Found).ToArray())
-            : new(ActionGroup.Kind, _encoder.EncodeNew(group, static part => part.Action, _losses.Found));
-        _losses.ReportFound();
-        return encoded;
+        return group.Parts is [var only]
+            ? new(only.KindName, _encoder.EncodeNew(only.Kind, only.Action).ToArray())
+            : new(ActionGroup.Kind, _encoder.EncodeNew(group, static part => part.Action));
     }
 
     [System.Diagnostics.CodeAnalysis.UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "Hosts are not trimmed.")]

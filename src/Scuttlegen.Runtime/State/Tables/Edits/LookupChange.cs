@@ -1,6 +1,4 @@
 using System.ComponentModel;
-using System.Diagnostics;
-using System.Runtime.CompilerServices;
 
 namespace Scuttlegen.Tables;
 
@@ -16,9 +14,6 @@ namespace Scuttlegen.Tables;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LookupChange(Predicate<object> isListed)
 {
-    // The namespaces of Avalonia, WPF and Windows Forms, .NET MAUI, Uno, and WinUI with the code that calls its native controls.
-    private static readonly string[] Frameworks = ["Avalonia.", "System.Windows.", "Microsoft.Maui.", "Microsoft.UI.", "ABI.", "WinRT."];
-
     [ThreadStatic]
     private static LookupChange? _current;
 
@@ -28,21 +23,16 @@ public sealed class LookupChange(Predicate<object> isListed)
     public Action? Reselect { get; private set; }
 
     /// <summary>The application's choice for the list: see <see cref="BoundRows{TRow}.KeepsFormValues"/>.</summary>
-    public bool? KeepsFormValues { get; init; }
+    public bool KeepsFormValues { get; init; } = true;
 
     /// <summary>Whether a form must keep a value that is being cleared.</summary>
     /// <param name="value">The value.</param>
-    /// <param name="checkLevel">The check level of the form's row.</param>
     /// <param name="restore">If so, this is called when <see cref="Run"/> ends.</param>
     /// <param name="reselect">If so, this becomes a part of <see cref="Reselect"/>.</param>
-    internal static bool Keeps(object? value, int checkLevel, Action restore, Action reselect) =>
-        value is not null && _current?.TryKeep(value, checkLevel, restore, reselect) == true;
-
-    /// <summary>The value of <see cref="KeepsFormValues"/> if the application has made no choice.</summary>
-    internal static bool? DefaultAt(int checkLevel) => checkLevel >= 7 ? true : null;
+    internal static bool Keeps(object? value, Action restore, Action reselect) =>
+        value is not null && _current?.TryKeep(value, restore, reselect) == true;
 
     /// <summary>Raises events of the list.</summary>
-    [MethodImpl(MethodImplOptions.NoInlining)]
     public void Run(Action raise)
     {
         ArgumentNullException.ThrowIfNull(raise);
@@ -59,27 +49,9 @@ public sealed class LookupChange(Predicate<object> isListed)
         }
     }
 
-    /// <summary>
-    /// Programs of 0.6.0 rely on this guess, so it stays for those that make no choice. It looks for a known toolkit in the calls between
-    /// <see cref="Run"/> and the setter. If the stack has no names, as in some native builds, the form keeps its value.
-    /// </summary>
-    private static bool IsCalledByControl()
+    private bool TryKeep(object value, Action restore, Action reselect)
     {
-        foreach (var frame in new StackTrace().GetFrames())
-        {
-            if (DiagnosticMethodInfo.Create(frame) is not { DeclaringTypeName: { } type } method) continue;
-            if (type == typeof(LookupChange).FullName && method.Name == nameof(Run)) return false;
-            if (Array.Exists(Frameworks, framework => type.StartsWith(framework, StringComparison.Ordinal))) return true;
-        }
-
-        return true;
-    }
-
-    private bool TryKeep(object value, int checkLevel, Action restore, Action reselect)
-    {
-        if (!isListed(value)) return false;
-        var keeps = KeepsFormValues ?? DefaultAt(checkLevel) ?? IsCalledByControl();
-        if (!keeps) return false;
+        if (!KeepsFormValues || !isListed(value)) return false;
         _restore += restore;
         Reselect += reselect;
         return true;

@@ -90,7 +90,7 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged, IR
         // A control selects a kept value again only if it sees that value change. So show null for now, but do not count it as an edit.
         var cleared = value is null ? TRow.Schema.Members.Find(each => each.Name == member) : null;
         var held = cleared?.Get(_changes.ApplyTo(_original));
-        if (LookupChange.Keeps(held, TRow.Schema.CheckLevel, Restore, Reselect)) _shown = cleared!.Set(_shown, null);
+        if (LookupChange.Keeps(held, Restore, Reselect)) _shown = cleared!.Set(_shown, null);
         else Show(_original, _changes.With(member, value));
 
         void Restore() => _shown = _changes.ApplyTo(_original);

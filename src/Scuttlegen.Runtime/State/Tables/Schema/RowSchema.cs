@@ -17,9 +17,6 @@ public abstract class RowSchema<TRow>(string name, string layout, bool hasCompac
     private readonly List<object> _indexes = [];
     private object? _format;
 
-    /// <summary>The property <c>ScuttlegenCheckLevel</c> of the row's project: 7 for 0.7, and 0 if it is not set.</summary>
-    public virtual int CheckLevel => 0;
-
     internal string Name => name;
 
     internal string Layout => layout;
