@@ -1,8 +1,5 @@
-using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -54,51 +51,11 @@ public sealed class SingleStoreTests : IDisposable
         Assert.Equal(0, table.Writes);
     }
 
-    [Fact]
-    public async Task The_obsolete_base_class_still_runs_effects()
-    {
-        var host = new OwnHost();
-        Assert.Equal(2, await host.RunAsync(_options, "a", "b"));
-        Assert.Equal(3, await host.RunAsync(_options, "c"));
-        Assert.Equal(["a 1", "b 2", "c 3"], host.Calls);
-    }
-
     private sealed class CountingProjection : IRoomProjection<Site>
     {
         public int Writes { get; private set; }
 
         public Task WriteAsync(Site state, long updates, bool isResumed, IServiceProvider services, CancellationToken cancellationToken) =>
             Task.FromResult(++Writes);
-    }
-
-#pragma warning disable CS0618 // Programs for 0.3.0 may derive from it.
-    private sealed class OwnHost : StoreHost<Site>
-#pragma warning restore CS0618
-    {
-        public ConcurrentQueue<string> Calls { get; } = [];
-
-        protected override ImmutableArray<(string Name, Type Action)> Effects => [("mail", typeof(Found))];
-
-        protected override long KnownUpdates => 0;
-
-        public async Task<long> RunAsync(StoreOptions options, params string[] texts)
-        {
-            await using var store = await SiteStore.OpenAsync(_ => Attach(options), Soon);
-            using var stop = new CancellationTokenSource();
-            var running = RunEffectsAsync(stop.Token);
-            foreach (var text in texts) await store.DecideAsync(new Found(text));
-            await Waiting.UntilAsync(() => IsSettled);
-            await stop.CancelAsync();
-            await running;
-            return (await ReadDurableAsync(known: -1, Soon)).Updates;
-        }
-
-        protected override bool MayConfirm(PeerId author) => true;
-
-        protected override Task RunEffectAsync(int effect, Update action, Site state, string key, CancellationToken cancellationToken)
-        {
-            Calls.Enqueue($"{((Found)action.Action!).Text} {state.Findings.Count}");
-            return Task.CompletedTask;
-        }
     }
 }

@@ -293,26 +293,6 @@ public class DependencyInjectionTests
         Assert.Equal(1, lifetime.Store.State.Value);
     }
 
-    [Fact]
-    public async Task Registrations_that_a_released_version_generated_still_work()
-    {
-        var opened = 0;
-        var services = new ServiceCollection();
-#pragma warning disable CS0618 // libraries that were compiled against version 0.1.0 call this
-        for (var i = 0; i < 2; i++) services.AddGossipStore(Open).AddGossipStore(Open);
-#pragma warning restore CS0618
-        await using var provider = services.BuildServiceProvider();
-        provider.GetRequiredService<LedgerStore>().Dispatch(new Added(2));
-        Assert.Equal(3, provider.GetRequiredService<LedgerStore>().State.Value);
-        Assert.Equal(1, opened);
-
-        ValueTask<LedgerStore> Open(IServiceProvider provider, CancellationToken cancellationToken)
-        {
-            opened++;
-            return LedgerStore.OpenAsync();
-        }
-    }
-
     private sealed class LastWord(IServiceProvider services) : IHostedService
     {
         public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;

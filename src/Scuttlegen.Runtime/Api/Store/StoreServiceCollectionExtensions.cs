@@ -10,19 +10,6 @@ namespace Scuttlegen.Runtime;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class StoreServiceCollectionExtensions
 {
-    /// <summary>Registers <typeparamref name="TStore"/>, unless it is registered already.</summary>
-    [Obsolete("Rebuild the project with this version of Scuttlegen.Runtime. The new generated code also supports rooms and keys.")]
-    public static IServiceCollection AddGossipStore<TStore>(
-        this IServiceCollection services, Func<IServiceProvider, CancellationToken, ValueTask<TStore>> open)
-        where TStore : class, IAsyncDisposable
-    {
-        ArgumentNullException.ThrowIfNull(services);
-        ArgumentNullException.ThrowIfNull(open);
-        if (services.Any(static service => service.ServiceType == typeof(TStore) && !service.IsKeyedService)) return services;
-        return Add(services, new StoreRegistration<TStore>(
-            ServiceKey: null, static _ => new StoreOptions(), (provider, _, cancellationToken) => open(provider, cancellationToken)));
-    }
-
     /// <summary>
     /// Registers <typeparamref name="TStore"/> as a singleton. When the host starts, it opens the store. It closes the store after the
     /// hosted services have stopped. Without a host, the container closes the store. Code that resolves the store waits until the store is
