@@ -44,14 +44,12 @@ internal sealed partial class LayoutExtractor
         Visit(parts);
         foreach (var helper in reached.Where(_skippedConstructors.ContainsKey)) problems.Add(_skippedConstructors[helper]);
 
-        // A released state gets no new warning. The store still checks its snapshots at run time.
-        var incomplete = MayHaveHadNoForm ? Descriptors.PossiblyIncompleteLayout : Descriptors.IncompleteLayout;
         foreach (var (name, hidden, location) in reached.Where(_hidden.ContainsKey).Select(helper => _hidden[helper]))
         {
             if (hidden.FindWrongLayout() is { } wrong)
-                problems.Add(incomplete, location, name, wrong, AllMembers.AdviceFor(_within));
+                problems.Add(Descriptors.IncompleteLayout, location, name, wrong, AllMembers.AdviceFor(_within));
             else if (hidden.FindPrivateData(compilation) is var (field, fault, _))
-                problems.Add(incomplete, location, name, $"its layout leaves out '{field.DisplayName}'", fault.WayOut);
+                problems.Add(Descriptors.IncompleteLayout, location, name, $"its layout leaves out '{field.DisplayName}'", fault.WayOut);
             else problems.Add(Descriptors.UnverifiedLayout, location, name, hidden.FindUnverified());
         }
 

@@ -4,8 +4,7 @@ using Scuttlegen.Generators.Model;
 namespace Scuttlegen.Generators.Extraction;
 
 /// <content>
-/// Immutable queues and stacks. Up to 0.8.0 they had no built-in codec. So a declared codec comes first, and a released state may hold them
-/// without ever having been laid out.
+/// Immutable queues and stacks. A declared codec comes first, because stored actions and snapshots may hold its bytes.
 /// </content>
 internal sealed partial class LayoutExtractor
 {
@@ -14,12 +13,8 @@ internal sealed partial class LayoutExtractor
 
     private (Location? Location, string Path, string Type)? _firstQueue;
 
-    /// <summary>Whether the root is a state with a version. Such a state had a canonical form in every release.</summary>
+    /// <summary>Whether the root is a state with a version.</summary>
     public bool HasStateVersion { get; init; }
-
-    /// <summary>Whether a released program may have this state, and had no canonical form for it because of a queue or a stack.</summary>
-    public bool MayHaveHadNoForm =>
-        _firstQueue is not null && !HasStateVersion && MemberRule == Rules.Descriptors.StateWithoutCanonicalForm;
 
     private SequenceShape? FindQueueShape(INamedTypeSymbol type)
     {
@@ -32,8 +27,8 @@ internal sealed partial class LayoutExtractor
     /// <summary>If each state holds a stack of all earlier ones, its bytes double with each update.</summary>
     private void RefuseRecursiveQueue()
     {
-        if (!MayHaveHadNoForm || !IsRecursive) return;
-        var (location, path, type) = _firstQueue!.Value;
+        var isUnversionedState = !HasStateVersion && MemberRule == Rules.Descriptors.StateWithoutCanonicalForm;
+        if (!isUnversionedState || !IsRecursive || _firstQueue is not var (location, path, type)) return;
         Fail(
             MemberRule, location, path, type,
             "a type of this state contains itself, and a stack of earlier states would double its bytes with each push",

@@ -58,9 +58,6 @@ internal sealed partial class LayoutExtractor(
     /// <summary>Whether a type takes a member as another type than it gives it back, and so perhaps another value.</summary>
     public bool Converts { get; private set; }
 
-    /// <summary>Whether a type needs <see cref="MemberRules.Extended"/>.</summary>
-    public bool IsExtended { get; private set; }
-
     /// <summary>Whether a table's row has other rules than the root, so that one type may have two layouts.</summary>
     public bool MixesRules { get; private set; }
 
@@ -101,7 +98,6 @@ internal sealed partial class LayoutExtractor(
 
         var shape = ObjectShape.Of(type, _within, compilation, _allMembers);
         Shapes.Add((type, shape));
-        IsExtended |= shape.Rules == MemberRules.Extended;
 
         // An action of another assembly may have members with private setters, which this build does not see.
         if (shape.Rules != MemberRules.Basic || MetadataFields.HidesMembers(type, shape.Members)) RoundTripsExactly = false;

@@ -24,9 +24,7 @@ internal static class StateExtractor
             root,
             root.Layout,
             layout.IsRecursive,
-
-            // Released programs never saved such a state, and may rely on the identity of its objects.
-            CanBeSaved: !layout.Converts && !layout.MayHaveHadNoForm && (stateVersion > 0 || !layout.IsExtended),
+            CanBeSaved: !layout.Converts,
             layout.Helpers.ToEquatableArray(),
 
             // The store has no initial state of an earlier version.

@@ -23,13 +23,6 @@ internal static partial class Descriptors
         "'{0}' may not be read back as it was: the build cannot see {1}",
         "A build sees neither the code nor the private fields of another project. Stores check such actions and states at run time.");
 
-    /// <summary>The same rule with the message of <see cref="IncompleteLayout"/>, for states that must not get that warning.</summary>
-    public static readonly DiagnosticDescriptor PossiblyIncompleteLayout = Create(
-        RuleIds.UnverifiedLayout, Wire, DiagnosticSeverity.Info,
-        "Build cannot verify that a type is serialized whole",
-        "'{0}' may not be read back as it was: {1}; {2}",
-        "A build sees neither the code nor the private fields of another project. Stores check such actions and states at run time.");
-
     public static readonly DiagnosticDescriptor SkippedConstructor = Warning(
         RuleIds.SkippedConstructor, Wire,
         "Record of another project loses its defaults or its order",

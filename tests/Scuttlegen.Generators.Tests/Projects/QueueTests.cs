@@ -107,17 +107,16 @@ public sealed class QueueTests
         Assert.Equal("SCUT4001", Assert.Single(build.Findings).Id);
     }
 
-    /// <summary>A state without a version may be a released one. It gets no new warning, and is still not saved.</summary>
     [Theory]
-    [InlineData("", "SCUT3030", DiagnosticSeverity.Info, false)]
-    [InlineData(", StateVersion = 1", "SCUT3029", DiagnosticSeverity.Warning, true)]
-    public async Task Only_a_state_with_a_version_is_treated_as_new(string version, string id, DiagnosticSeverity severity, bool isSaved)
+    [InlineData("")]
+    [InlineData(", StateVersion = 1")]
+    public async Task A_state_with_a_queue_is_checked_and_saved_like_any_other(string version)
     {
         const string Lossy = "public sealed record Basket { public ImmutableList<int> Items { get; private init; } = []; }";
         var store = Store("Q<int> Items, Basket? Basket", version, carried: "");
         var build = await Build("Queue", store + Program(value: null), Lossy, DomainView.ReferenceAssembly);
         var found = Assert.Single(build.Findings);
-        Assert.Equal((id, severity, isSaved), (found.Id, found.Severity, build.Call<bool>("CanSave")));
+        Assert.Equal(("SCUT3029", DiagnosticSeverity.Error, true), (found.Id, found.Severity, build.Call<bool>("CanSave")));
     }
 
     [Fact]
