@@ -28,7 +28,7 @@ internal sealed class ActionPreparer<TState>(SteppedReplica<TState> replica, Cho
         };
         var action = make(choices, _known);
 
-        // Released seeds have only such actions. They draw nothing more, and call no reducer.
+        // An action without prepared members needs no preview of its reducer.
         if (_members.Count == 0) return action;
         var random = new Random(_members[0].Seed);
         _parts = [.. CrdtsIn(replica.State).OrderBy(_ => random.Next())];

@@ -5,10 +5,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen.Testing;
 
-/// <summary>
-/// The private and protected constructors and setters with which generated code reads an action. Random values use them only in types that
-/// releases before 0.6.0 refused, so that the seeds of older tests keep their actions.
-/// </summary>
+/// <summary>The private and protected constructors and setters with which generated code reads an action.</summary>
 internal static class PrivateMembers
 {
     /// <param name="type">The type of a value.</param>
@@ -20,12 +17,7 @@ internal static class PrivateMembers
         if (DataMembers.IsOfLibrary(type) || all.Exists(one => HasCodec(one, action.Assembly))) return false;
         if (action.GetCustomAttribute<GossipActionAttribute>() is { AllMembers: true }) return true;
         if (!type.IsValueType && DataMembers.ConstructorOf(type) is null) return true;
-
-        // The codec of an action is part of it, and could always reach the action's own setters.
-        return type == action
-            ? SettersOf(type).Any(one => one.SetMethod!.IsPrivate && one.DeclaringType != type && one.Module == type.Module
-                && DataMembers.ConstructorOf(type)?.GetParameters().Any(parameter => IsFor(parameter, one)) != true)
-            : type.Assembly == action.Assembly;
+        return type.Assembly == action.Assembly;
     }
 
     /// <summary>The longest constructor that is not public, and whose parameters have the names of properties.</summary>

@@ -23,7 +23,7 @@ public sealed partial class HarvestStore
     public static Harvest Add(Harvest state, Gathered action) => new(action.A.Count + action.I.Count + action.S.Count);
 
     [Reducer]
-    public static Harvest Set(Harvest state, Numbered action) => new(action.Number);
+    public static Harvest Set(Harvest state, Numbered action) => new(Math.Sign(action.Number));
 
     [Reducer]
     public static Harvest Set(Harvest state, Renumbered action) => new(Math.Sign(action.Number));
@@ -74,13 +74,10 @@ public sealed class UsualTypeTests
         Assert.Contains($"Id = {wallet.Id}", ReflectedValue.Print(wallet), StringComparison.Ordinal);
         Assert.Contains($"Limit = {wallet.Limit}", ReflectedValue.Print(wallet), StringComparison.Ordinal);
         Assert.Null(CSharpLiteral.TryWrite(Make<Customer>().First(customer => customer.Id > 0)));
+        Assert.Contains(Make<Numbered>(), action => action.Number > 0);
         Assert.Contains(Make<Renumbered>(), action => action.Number > 0);
         Assert.Contains(Make<Box<Customer>>(), box => box.Value is { Id: > 0 });
     }
-
-    [Fact]
-    public void An_action_that_earlier_releases_accepted_takes_no_further_random_numbers() =>
-        Assert.All(Make<Numbered>(), action => Assert.Equal(0, action.Number));
 
     private static IEnumerable<T> Make<T>()
     {
