@@ -12,7 +12,7 @@ internal readonly struct ElementOrder<T>(ValueCodec<T> codec) : IKeyHash<T, Elem
     /// <summary>References and numbers are small; of other value types one has many bytes.</summary>
     public static int BlockSize => !typeof(T).IsValueType || typeof(T).IsPrimitive || typeof(T).IsEnum ? 32 : 12;
 
-    // Released logs may hold a first key that a provided codec cannot write.
+    // Stored logs may hold a first key that a provided codec cannot write.
     public static void CheckFirst(T key) => _ = (ValueCodec<T>.Default as CompilerServices.GeneratedValueCodec<T>)?.Hash(key);
 
     public int Compare(T? x, T? y) => codec.Compare(x, y);

@@ -37,7 +37,7 @@ public sealed partial class ReplicatedText
         var deleted = PrepareDeletion(index, length);
         if (text.Length == 0) return new Edit(text, default, deleted);
 
-        // Released reducers may call this method, and their logs must replay as before.
+        // A reducer computes this place anew in each replay. Another place would change the state that stored logs give.
         if (Runtime.RejectedEdits.IsReducing) return new Edit(text, PrepareInsertion(index), deleted);
 
         // A mark begins at its first character. So the new text goes after the first one that it replaces.

@@ -48,7 +48,7 @@ internal sealed class HiddenParts
         from code in ValuesOf(property, $"(({TypeNames.InCode(property.ContainingType)})shown).", isInner: false)
         select new ShownValue($"{property.ContainingType.Name}.{property.Name}", code);
 
-    /// <summary>Says what is wrong with the layout that released peers know, and that <c>AllMembers</c> would correct.</summary>
+    /// <summary>Says what is wrong with the layout that stored updates have, and that <c>AllMembers</c> would correct.</summary>
     public string? FindWrongLayout()
     {
         if (_unsent.FindAll(static property => SourceView.IsCompilerWritten(property.GetMethod!)) is [_, ..] stored)

@@ -80,7 +80,7 @@ internal sealed partial class LayoutExtractor
             : ClassifyObject(named);
     }
 
-    // A declared codec comes first, because released actions hold these types through one.
+    // A declared codec comes first, because stored actions hold these types through one.
     private HelperType? ClassifyActionCollection(INamedTypeSymbol type, string counterpart, CollectionKind kind)
     {
         RoundTripsExactly = false;

@@ -89,7 +89,7 @@ internal sealed class ObjectShape
     public bool IsRefused =>
         Fault is not null || Members.Any(static member => member.Fault is not null) || Unsent.Any(static data => !data.IsMadeAgain);
 
-    /// <summary>The shape that a codec has. Unless all members are asked for, a type keeps the layout that released peers know.</summary>
+    /// <summary>The shape that a codec has. Unless all members are asked for, a type keeps the layout that stored updates have.</summary>
     public static ObjectShape Of(INamedTypeSymbol type, INamedTypeSymbol within, Compilation compilation, bool allMembers) =>
         allMembers ? new(type, within, compilation, MemberRules.All)
         : new ObjectShape(type, within, compilation) is { IsRefused: false } basic ? basic

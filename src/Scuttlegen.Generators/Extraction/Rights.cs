@@ -8,9 +8,6 @@ namespace Scuttlegen.Generators.Extraction;
 /// <summary>Reads <c>[DispatchedBy]</c> and <c>[EditedBy]</c>, and makes their guards.</summary>
 internal static class Rights
 {
-    public const string NameVersion =
-        "set AllRulesSince = 1 in [GossipStore] if the store is not released; otherwise raise its Version, and set AllRulesSince to that";
-
     private const string OpenAction = "global::Scuttlegen.IOpenAction";
 
     private static readonly string[] AccessRoles = ["None", "Reader", "Writer", "Owner"];
@@ -45,17 +42,20 @@ internal static class Rights
         return new RightModel(name, roles.Count == 0 || roles.Contains("") ? "" : "Writer", roles, since, late);
     }
 
-    public static string KeptVerdicts(StoreModel store) =>
-        $"Scuttlegen 0.4.0 missed or misread it, and '{store.Identifier}' has to replay its logs as before";
-
     /// <summary>Reports a right that Scuttlegen 0.4.0 missed, unless the store says from which version on it holds.</summary>
     public static void ReportIfKept(
         RightModel right, ActionFacts action, string owner, StoreModel store, Location? location, Problems problems)
     {
         if (right.Late is null || store.AllRulesSince > 0 || !NeedsGuard(right, action)) return;
-        var reason = KeptVerdicts(store);
-        if (store.RequiresRights) problems.Add(Descriptors.InvalidRights, location, store.Identifier, owner, $"{reason}; {NameVersion}");
-        else problems.Add(Descriptors.UncheckedValidation, location, $"[{right.Name.Split('.')[1]}]", owner, reason, NameVersion);
+        if (store.RequiresRights)
+        {
+            var fault = $"{UndatedRules.ReasonIn(store)}; {UndatedRules.AdviceFor(store)}";
+            problems.Add(Descriptors.InvalidRights, location, store.Identifier, owner, fault);
+        }
+        else
+        {
+            problems.Add(UndatedRules.Describe(store, location, right.Name.Split('.')[1], owner));
+        }
     }
 
     /// <summary>Why a store cannot enforce a declaration, with the way out.</summary>

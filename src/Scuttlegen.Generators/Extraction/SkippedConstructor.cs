@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis;
 namespace Scuttlegen.Generators.Extraction;
 
 /// <summary>
-/// A positional record of another project is read through its parameterless constructor, if it has one. Every struct has one. Released logs
+/// A positional record of another project is read through its parameterless constructor, if it has one. Every struct has one. Stored logs
 /// rely on that, so this class only finds out whether the primary constructor would give another result.
 /// </summary>
 internal static class SkippedConstructor

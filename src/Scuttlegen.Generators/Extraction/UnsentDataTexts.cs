@@ -62,7 +62,7 @@ internal sealed class UnsentDataTexts(INamedTypeSymbol type, SourceView view)
     {
         var isPlatform = TypeNames.Assembly(part).IsPlatform;
 
-        // If the basic rules accepted more, a released type could lose the members that only the extended rules find.
+        // If the basic rules accepted more, the stored bytes of a type could lose the members that only the extended rules find.
         if (rules != MemberRules.Basic && !isPlatform && TakesOnlyMembers(part, members)) return null;
         var holdsNothing = isPlatform
             ? part.Is("System", "EventArgs") || part.Is("System", "Attribute")

@@ -15,7 +15,7 @@ internal static partial class Descriptors
         RuleIds.IncompleteLayout, Wire,
         "Type of another project loses data when it is serialized",
         "'{0}' may not be read back as it was: {1}; {2}",
-        "A type keeps the layout that released peers know, even if that loses data. AllMembers chooses the complete layout.");
+        "A type keeps the layout that stored updates have, even if that loses data. AllMembers chooses the complete layout.");
 
     public static readonly DiagnosticDescriptor UnverifiedLayout = Create(
         RuleIds.UnverifiedLayout, Wire, DiagnosticSeverity.Info,
@@ -27,6 +27,6 @@ internal static partial class Descriptors
         RuleIds.SkippedConstructor, Wire,
         "Record of another project loses its defaults or its order",
         "'{0}' of another project is read without its primary constructor, so {1}; {2}",
-        "A record struct, or a record with a parameterless constructor, keeps the layout that released peers know. "
+        "A record struct, or a record with a parameterless constructor, keeps the layout that stored updates have. "
         + "AllMembers reads it through its primary constructor.");
 }

@@ -23,6 +23,9 @@ internal static partial class Descriptors
 
     public static readonly DiagnosticDescriptor MisplacedValidation = ErrorOf(UncheckedValidation);
 
+    /// <summary>A rule that waits for <c>AllRulesSince</c>. No default is safe: stored updates may have been judged without it.</summary>
+    public static readonly DiagnosticDescriptor UndatedRule = ErrorOf(UncheckedValidation);
+
     public static readonly DiagnosticDescriptor InvalidRights = Error(
         RuleIds.InvalidRights, Usage,
         "Rights of an action are missing or cannot be enforced",

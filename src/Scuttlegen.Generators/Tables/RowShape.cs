@@ -57,7 +57,7 @@ internal sealed class RowShape
     public bool MustBeginWithDefault(int position) =>
         position > 0 && FindLock(Members[position]) is { } attribute && attribute.Named("AllowInitialValue") is not true;
 
-    /// <summary>The attribute that locks a member for which patches have a place, because Scuttlegen 0.4.0 missed it.</summary>
+    /// <summary>The attribute that locks a member for which patches have a place, because stored patches may hold it.</summary>
     public AttributeData? FindMissedLock(int position) =>
         MemberAttributes.Of(Row, Members[position]).Find(static found => found.IsLock) is { } missed && IsEditable(position)
             ? missed.Data
@@ -104,7 +104,7 @@ internal sealed class RowShape
         if (seen.Contains(type.OriginalDefinition, SymbolEqualityComparer.Default)) return false;
         seen.Add(type.OriginalDefinition);
 
-        // The answer is part of the layout of patches. So a type that released rows hold through a codec keeps its answer.
+        // The answer is part of the layout of patches. So a type that stored rows hold through a codec keeps its answer.
         isInCodec |= LayoutExtractor.HasOwnCodec(named) || DeclaredCodecs.In(_compilation).Contains(named)
             || Attributes.FindKind(named) is not null || named.IsAbstract;
         var shape = isInCodec ? new(named, Row, _compilation) : ObjectShape.Of(named, Row, _compilation, AllMembers.IsSetOn(Row));

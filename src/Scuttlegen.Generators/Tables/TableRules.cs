@@ -77,30 +77,18 @@ internal sealed class TableRules
     {
         var library = _shape.Row.ContainingAssembly;
         var owner = _shape.IsOfOtherAssembly ? _shape.Row.Name + "." : "";
-        var isOld = library.Modules.SelectMany(static module => module.ReferencedAssemblies)
-            .Any(static used => used.Name == "Scuttlegen.Runtime" && used.Version < new Version(0, 5));
         foreach (var missing in _shape.IsOfOtherAssembly ? FindMissingInLibrary() : [])
         {
-            var reason = isOld ? $"'{library.Name}' was built with Scuttlegen 0.4.0" : $"the build of '{library.Name}' has not followed it";
-            if (isOld && store is { AllRulesSince: > 0, HasAuthority: false })
-            {
-                problems.Add(
-                    Descriptors.InvalidTable, table, _shape.Row.Name, "used with AllRulesSince",
-                    $"{reason}, and lacks [{missing.Name}] of '{missing.Member.Symbol.Name}'; "
-                    + "build it again first, because that changes the verdicts");
-                continue;
-            }
-
-            Report(missing, reason, "build it again with this version, and heed its warnings");
+            problems.Add(
+                Descriptors.UncheckedValidation, PlaceOf(missing), $"[{missing.Name}]", owner + missing.Member.Symbol.Name,
+                $"the build of '{library.Name}' has not followed it", "heed the warnings of that build");
         }
 
         if (store.AllRulesSince > 0) return;
         foreach (var kept in Corrections.Where(correction => isEdited || !correction.IsLock))
-            Report(kept, Rights.KeptVerdicts(store), Rights.NameVersion);
+            problems.Add(UndatedRules.Describe(store, PlaceOf(kept), kept.Name, owner + kept.Member.Symbol.Name));
 
-        void Report(RowCorrection correction, string reason, string wayOut) => problems.Add(
-            Descriptors.UncheckedValidation, correction.Member.Symbol.Locations.FirstOrDefault(static place => place.IsInSource) ?? table,
-            $"[{correction.Name}]", owner + correction.Member.Symbol.Name, reason, wayOut);
+        Location? PlaceOf(RowCorrection rule) => rule.Member.Symbol.Locations.FirstOrDefault(static place => place.IsInSource) ?? table;
     }
 
     /// <summary>

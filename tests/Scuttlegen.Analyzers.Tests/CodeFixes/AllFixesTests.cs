@@ -38,7 +38,7 @@ public sealed class AllFixesTests
         nameof(DeclareCodecFix), nameof(DrawsAsFix), nameof(EnumNumbersFix), nameof(GenericDispatchFix), nameof(FluxorReducerFix),
         nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix), nameof(UnionFix), nameof(InitAccessorFix),
         nameof(ChainedChangeFix), nameof(CreateDeclarationFix), nameof(UnmarkedMethodFix), nameof(TypeFormFix), nameof(StateRecordFix),
-        nameof(ListShuffleFix), nameof(AddRangeFix),
+        nameof(ListShuffleFix), nameof(AddRangeFix), nameof(AllRulesSinceFix),
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

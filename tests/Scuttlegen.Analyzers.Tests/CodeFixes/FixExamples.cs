@@ -84,6 +84,7 @@ internal static class FixExamples
     public static readonly FixExample[] NeedChoice =
     [
         new(nameof(ActionIndexFix), "SCUT4026") { ChangesResult = true },
+        new(nameof(AllRulesSinceFix), "SCUT0033", AllRulesSinceFixTests.Shop + Store),
         new(nameof(AddRangeFix), "SCUT4015", """
             using Scuttlegen.Crdt;
             [GossipAction] public sealed partial record A(System.Collections.Immutable.ImmutableArray<int> Ids);

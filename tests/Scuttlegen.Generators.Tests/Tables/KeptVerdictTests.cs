@@ -57,6 +57,8 @@ public sealed class KeptVerdictTests
             kept.Messages.Select(static message => message["SCUT0033 The store does not enforce ".Length..].Split(',')[0])
                 .Select(text => isInLibrary ? text.Replace("'R.", "'", StringComparison.Ordinal) : text)
                 .Order(StringComparer.Ordinal));
+        Assert.All(kept.Findings, static found => Assert.Equal(Microsoft.CodeAnalysis.DiagnosticSeverity.Error, found.Severity));
+        Assert.EndsWith("set Version = 2, AllRulesSince = 2", kept.Messages.First(), StringComparison.Ordinal);
         Assert.Equal("1 2 3 5 6!", await kept.Run("Program", storage, 0));
 
         var corrected = await BuildWith(", Version = 2, AllRulesSince = 2");

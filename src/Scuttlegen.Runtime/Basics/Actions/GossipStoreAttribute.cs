@@ -68,8 +68,8 @@ public sealed class GossipStoreAttribute : Attribute
 
     /// <summary>
     /// The first <see cref="Version"/> whose updates are also checked by the rights and validation rules that an earlier release missed or
-    /// misread. The build reports each of them until this is set. Set it to 1 in a store that is not released. Otherwise raise
-    /// <see cref="Version"/> and set it to that, so that logged updates keep their effect.
+    /// misread. Each of them is a build error until this is set. Set it to 1 in a store without stored updates.
+    /// Otherwise raise <see cref="Version"/> and set it to that, so that logged updates keep their effect.
     /// </summary>
     /// <remarks>
     /// The default 0 means no version. In a store with an authority it means all versions, because verdicts are final there.

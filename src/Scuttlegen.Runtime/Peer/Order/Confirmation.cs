@@ -157,7 +157,7 @@ internal sealed class Confirmation
         return (number & HasReason) == 0 ? cause : cause with { GivenReason = EncodedReason.Withheld };
     }
 
-    /// <summary>An authority of 0.4.0 wrote only these sentences.</summary>
+    /// <summary>Stored confirmations may lack the flag, and have only one of these sentences.</summary>
     private static bool IsOldPoison(string? note) =>
         note is "it recurses too deeply." or "it needs too much memory." or "the process has died twice while judging it.";
 

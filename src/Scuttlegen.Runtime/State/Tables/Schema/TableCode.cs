@@ -135,8 +135,8 @@ public static class TableCode
     }
 
     /// <summary>
-    /// Checks a patch in a store without an authority. Peers before 0.5.0 skip a conditional patch without showing that in their status,
-    /// so all others have to skip it too.
+    /// Checks a patch in a store without an authority. A conditional patch has no effect there: stored logs may hold one that was skipped,
+    /// and they must replay to the same state.
     /// </summary>
     public static string? CheckPlainPatch<TKey, TRow>(Table<TKey, TRow> table, RowPatched<TKey, TRow> action)
         where TKey : notnull
