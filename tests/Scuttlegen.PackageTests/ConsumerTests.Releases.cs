@@ -59,14 +59,14 @@ public sealed partial class ConsumerTests
     }
 
     [Theory]
-    [InlineData("OlderCrdt", "warning", "Scuttlegen.Crdt 0.0.1")]
-    [InlineData("OlderHost", "error", "Scuttlegen.Rooms 0.0.1")]
-    public void The_build_names_a_package_of_another_release(string consumer, string severity, string package)
+    [InlineData("OlderCrdt", "Scuttlegen.Crdt 0.0.1")]
+    [InlineData("OlderHost", "Scuttlegen.Rooms 0.0.1")]
+    public void The_build_names_a_package_of_another_release(string consumer, string package)
     {
         var finding = Assert.Single(consumers.Diagnostics(consumer));
-        Assert.Contains($": {severity} ScuttlegenVersions: ", finding, StringComparison.Ordinal);
+        Assert.Contains(": error ScuttlegenVersions: ", finding, StringComparison.Ordinal);
         Assert.Contains(package, finding, StringComparison.Ordinal);
-        Assert.Equal(severity == "warning", consumers.IsBuilt(consumer));
+        Assert.False(consumers.IsBuilt(consumer));
     }
 
     [Fact]

@@ -61,9 +61,7 @@ internal static class HookEmitter
     private static void EmitSign(IndentedWriter writer, StoreBinding binding, bool isAsync)
     {
         var kinds = binding.Kinds;
-        var parameters = $"int kind, object action, {Context} context";
-        if (kinds.Any(static kind => kind.Hooks.Signer?.State is not null))
-            parameters += $", global::Scuttlegen.History<{binding.Store.State.Name}>? history";
+        var parameters = $"int kind, object action, {Context} context, global::Scuttlegen.History<{binding.Store.State.Name}>? history";
         writer.Open(isAsync
             ? $"public override async {ValueTask}<object> SignAsync({parameters}, {Token} cancellationToken)"
             : $"public override object Sign({parameters})");

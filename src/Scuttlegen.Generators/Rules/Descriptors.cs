@@ -161,6 +161,12 @@ internal static partial class Descriptors
         "'{0}' cannot be part of a [CrdtState]: {1}; {2}",
         "Each member is merged with its counterpart, put into a new record, and written in one canonical form.");
 
+    public static readonly DiagnosticDescriptor StaleLibrary = Error(
+        RuleIds.StaleLibrary, Usage,
+        "Library was built with another release of Scuttlegen",
+        "'{0}' holds code that Scuttlegen {1} has generated, and this project uses {2}: build '{0}' again with {2}",
+        "Generated code works only with the runtime of its own release.");
+
     private static DiagnosticDescriptor Error(string id, string category, string title, string message, string description) =>
         Create(id, category, DiagnosticSeverity.Error, title, message, description);
 

@@ -3,6 +3,7 @@ namespace Scuttlegen.Generators.Rules;
 internal static partial class RuleIds
 {
     public const string LateDeclaration = "SCUT3019";
+    public const string StaleLibrary = "SCUT0056";
     public const string UnusableCodec = "SCUT3020";
     public const string InvalidTable = "SCUT0032";
     public const string UncheckedValidation = "SCUT0033";

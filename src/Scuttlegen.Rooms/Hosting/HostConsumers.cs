@@ -27,10 +27,6 @@ internal sealed class HostConsumers<TState>
         _turns = settings.Projections.ConvertAll(_ => new SemaphoreSlim(settings.Options.MaxProjectionWrites));
         var table = settings.CreateTable();
         _routes = EffectRoute.Plan(table, settings.Effects.Select(static effect => (effect.Name, effect.Action)));
-
-        // The generator of 0.3.0 names upcasts only in the contract.
-        if (!_routes.IsEmpty && table.Upcasts.IsEmpty && table.Contract.Contains("\n  upcast: ", StringComparison.Ordinal))
-            logger.UpcastsUnknown(table.StoreName);
         var mirrored = table.ActionTypes.Where(static type => type.Name == typeof(Tables.RowsMirrored<,>).Name);
         foreach (var unfilled in mirrored.Except(settings.Duties.Mirrors.Select(static mirror => mirror.Action)))
             logger.Mistake($"The table of '{unfilled.GenericTypeArguments[1].Name}' is [Mirrored], but nothing fills it. Call Mirror.");

@@ -66,12 +66,6 @@ internal static partial class RoomsLog
     [LoggerMessage(4115, LogLevel.Warning, "The stuck work of the room '{Room}' was not stored. It is tried again.")]
     public static partial void BacklogNotStored(this ILogger logger, Exception exception, string room);
 
-    [LoggerMessage(
-        4116,
-        LogLevel.Error,
-        "Effects get no old actions through upcasts, because the store '{Store}' was built with an older release. Build it again.")]
-    public static partial void UpcastsUnknown(this ILogger logger, string store);
-
     [LoggerMessage(4117, LogLevel.Debug, "The room '{Room}' was not opened for its unfinished work. It is tried again.")]
     public static partial void RoomNotWoken(this ILogger logger, Exception exception, string room);
 

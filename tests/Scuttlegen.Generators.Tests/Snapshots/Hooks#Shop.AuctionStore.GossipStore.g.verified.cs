@@ -201,7 +201,7 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
             }
         }
 
-        public override object Sign(int kind, object action, global::Scuttlegen.SignerContext context)
+        public override object Sign(int kind, object action, global::Scuttlegen.SignerContext context, global::Scuttlegen.History<global::Shop.Auction>? history)
         {
             switch (kind)
             {
@@ -212,7 +212,7 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
             }
         }
 
-        public override async global::System.Threading.Tasks.ValueTask<object> SignAsync(int kind, object action, global::Scuttlegen.SignerContext context, global::System.Threading.CancellationToken cancellationToken)
+        public override async global::System.Threading.Tasks.ValueTask<object> SignAsync(int kind, object action, global::Scuttlegen.SignerContext context, global::Scuttlegen.History<global::Shop.Auction>? history, global::System.Threading.CancellationToken cancellationToken)
         {
             switch (kind)
             {

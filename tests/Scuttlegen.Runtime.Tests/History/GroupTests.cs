@@ -33,18 +33,6 @@ public sealed class GroupTests
     }
 
     [Fact]
-    public void Code_of_an_earlier_generator_does_not_know_the_kind()
-    {
-        var lab = new Lab(2);
-        var author = lab.Add(1);
-        var old = lab.Add(2, table: new LedgerTable { WasGeneratedEarlier = true });
-        Dispatch(author.Replica, new Added(10), new Added(20));
-        lab.Run(5);
-        Assert.Equal((31L, 1L), (author.Replica.State.Value, old.Replica.State.Value));
-        Assert.Equal(ActionGroup.Kind, Assert.Single(old.Replica.GetHistory().Unapplied()).Cause.Kind);
-    }
-
-    [Fact]
     public async Task An_admission_is_asked_about_each_action()
     {
         var asked = new ConcurrentQueue<object?>();

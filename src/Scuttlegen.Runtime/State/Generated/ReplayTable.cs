@@ -32,9 +32,7 @@ public abstract class ReplayTable<TState>
     /// </summary>
     public virtual ImmutableArray<string> RetiredKinds => [];
 
-    /// <summary>
-    /// The type of the actions of each of <see cref="Kinds"/>. Empty if an earlier version of the generator wrote this code.
-    /// </summary>
+    /// <summary>The type of the actions of each of <see cref="Kinds"/>.</summary>
     public virtual ImmutableArray<Type> ActionTypes => [];
 
     /// <summary>The upcasts that the store calls. Only a store with an authority lists them, for its effects.</summary>
@@ -173,22 +171,16 @@ public abstract class ReplayTable<TState>
     /// <summary>
     /// Calls the signer of a kind with <see cref="KindHooks.Signer"/>, and returns the action to log instead of <paramref name="action"/>.
     /// </summary>
-    public virtual object Sign(int kind, object action, SignerContext context) => action;
+    /// <remarks>Only a kind with <see cref="KindHooks.SignerHistory"/> gets a history.</remarks>
+    public virtual object Sign(int kind, object action, SignerContext context, History<TState>? history) => action;
 
     /// <summary>
     /// Calls the signer of a kind with <see cref="KindHooks.AsyncSigner"/>, and returns the action to log instead of
     /// <paramref name="action"/>.
     /// </summary>
-    public virtual ValueTask<object> SignAsync(int kind, object action, SignerContext context, CancellationToken cancellationToken) =>
-        new(action);
-
-    /// <summary>Calls a synchronous signer. Only a kind with <see cref="KindHooks.SignerHistory"/> gets a history.</summary>
-    public virtual object Sign(int kind, object action, SignerContext context, History<TState>? history) => Sign(kind, action, context);
-
-    /// <summary>Calls an asynchronous signer. Only a kind with <see cref="KindHooks.SignerHistory"/> gets a history.</summary>
+    /// <inheritdoc cref="Sign" path="/remarks"/>
     public virtual ValueTask<object> SignAsync(
-        int kind, object action, SignerContext context, History<TState>? history, CancellationToken cancellationToken) =>
-        SignAsync(kind, action, context, cancellationToken);
+        int kind, object action, SignerContext context, History<TState>? history, CancellationToken cancellationToken) => new(action);
 
     /// <summary>
     /// Calls the admissions of a kind with <see cref="KindHooks.Admission"/>, and returns whether this peer accepts the update now.

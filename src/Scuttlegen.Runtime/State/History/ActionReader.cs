@@ -19,8 +19,7 @@ internal sealed class ActionReader<TState>
         _table = table;
         for (var i = 0; i < table.Kinds.Length; i++) _kinds.Add(table.Kinds[i], i);
 
-        // Updates with several actions count as a known kind only if the table has ActionTypes. A table without them comes from an earlier
-        // version of the generator. It cannot say which of the actions a guard refuses, and the replay needs to know that.
+        // A table without types, such as that of a keeper, decodes no update with several actions.
         if (!table.ActionTypes.IsEmpty) _kinds.Add(ActionGroup.Kind, LogEntry.GroupKind);
     }
 

@@ -77,9 +77,9 @@ internal sealed class UnreadData<TState>(
     /// <summary>Selects the updates that may take effect on a peer that can read them.</summary>
     private List<Unread> SelectEffective(List<Unread> updates)
     {
-        // The tables of old generators list no types. The open actions of the runtime check roles themselves.
-        var mayBeOpen = table.ActionTypes.IsEmpty
-            || table.ActionTypes.Any(static type => type.IsAssignableTo(typeof(IOpenAction)) && type.Assembly != typeof(Stamp).Assembly);
+        // The open actions of the runtime check roles themselves.
+        var mayBeOpen = table.ActionTypes
+            .Any(static type => type.IsAssignableTo(typeof(IOpenAction)) && type.Assembly != typeof(Stamp).Assembly);
         if (mayBeOpen) return updates;
 
         var places = updates.ConvertAll(static update => update.Stamp);

@@ -43,6 +43,9 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
     /// <summary>The signer of <see cref="Added"/>, if a test wants one.</summary>
     public Func<Added, SignerContext, CancellationToken, ValueTask<object>>? Signing { get; init; }
 
+    /// <summary>Whether <see cref="Failed"/> does not throw. Only such a peer can log it, so that it throws on the others.</summary>
+    public bool IgnoresFailed { get; init; }
+
     public bool WithAuthority { get; init; }
 
     public override bool HasAuthority => WithAuthority;
@@ -101,7 +104,8 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
     public override bool Verify(int kind, object action, Update update, FeedPrefix prefix, ref string verifier) =>
         Verifying!(update, prefix);
 
-    public override ValueTask<object> SignAsync(int kind, object action, SignerContext context, CancellationToken cancellationToken) =>
+    public override ValueTask<object> SignAsync(
+        int kind, object action, SignerContext context, History<Ledger>? history, CancellationToken cancellationToken) =>
         Signing!((Added)action, context, cancellationToken);
 
     public override bool HasStateCodec => HashesStates;
@@ -134,11 +138,7 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
 
     public override ImmutableArray<string> Kinds => KindNames;
 
-    /// <summary>Whether it is like the code that a generator wrote which did not know updates of several actions.</summary>
-    public bool WasGeneratedEarlier { get; init; }
-
-    public override ImmutableArray<Type> ActionTypes =>
-        WasGeneratedEarlier ? [] : [typeof(Added), typeof(Failed), typeof(Multiplied), typeof(Noted)];
+    public override ImmutableArray<Type> ActionTypes => [typeof(Added), typeof(Failed), typeof(Multiplied), typeof(Noted)];
 
     public override string Contract => "ledger 1";
 
@@ -219,7 +219,7 @@ internal sealed class LedgerTable : ReplayTable<Ledger>
                     var added = Unsafe.As<Added>(entry.Action!);
                     state = state with { Value = unchecked(state.Value + (AmountOf?.Invoke(added) ?? added.Amount)) };
                     break;
-                case FailedKind:
+                case FailedKind when !IgnoresFailed:
                     throw new InvalidOperationException("as asked");
                 case MultipliedKind:
                     state = state with { Value = unchecked(state.Value * Unsafe.As<Multiplied>(entry.Action!).Factor) };
