@@ -117,7 +117,7 @@ public sealed partial class ReferencePages
         ("Updates that change nothing",
         [
             "UpdateRefused", "UpdateNoLongerRefused", "ReducerThrew", "UpdateVoided", "UnknownKind", "UpdatesUndecryptable", "BodyVoided",
-            "AdmissionThrew", "ValueNotSerialized", "UpdatesInDoubt",
+            "AdmissionThrew", "UpdatesInDoubt",
         ]),
         ("Peers that differ",
         [
