@@ -11,7 +11,7 @@ namespace Scuttlegen.Ed25519;
 /// </summary>
 /// <remarks>
 /// <para>The file is text: a line that says what it is, the key, and the public key, by which damage is noticed; both in base64.
-/// Its encoding, line ends and blanks may have been changed by an editor.</para>
+/// An editor may have added a byte order mark, and changed its line ends and blanks.</para>
 /// <para>Beside it, in the folder <c>&lt;key file&gt;-marks</c>, each source that writes with the key has a file with its last sequence
 /// (<see cref="IHighWaterMarks"/>). By them a store notices that its log was put back from a backup while the key stayed.</para>
 /// </remarks>
@@ -75,11 +75,9 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
     {
         try
         {
-            // On Windows, the process that has just renamed the file may still hold it with the right to delete it.
-            using var file = new FileStream(Path, new FileStreamOptions { Share = FileShare.Read | FileShare.Delete, BufferSize = 0 });
+            using var file = SmallFile.Open(Path);
             RefuseIfOthersCanRead(file);
-            using var lines = new TextLineReader(file);
-            return Parse(lines);
+            return Parse(SmallFile.Read(file));
         }
         catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -138,21 +136,20 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
         return content;
     }
 
-    private Ed25519Key Parse(TextLineReader lines)
+    private Ed25519Key Parse(Span<char> text)
     {
-        if (lines.ReadLine() is not Title)
-            throw new KeyFileException(Path, $"The file '{Path}' is no key file: its first line is not '{Title}'.");
         Span<byte> seed = stackalloc byte[Ed25519Key.Size], peer = stackalloc byte[PeerId.Size];
+        Span<Range> lines = stackalloc Range[4];
         try
         {
-            if (TryDecode(lines.ReadLine(), seed) && TryDecode(lines.ReadLine(), peer))
+            var count = text.SplitAny(lines, "\r\n", StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+            if (text[lines[0]] is not Title)
+                throw new KeyFileException(Path, $"The file '{Path}' is no key file: its first line is not '{Title}'.");
+            if (TryDecode(text[lines[1]], seed) && TryDecode(text[lines[2]], peer))
             {
                 // The rest could be a second key.
-                if (!lines.ReadLine().IsEmpty)
-                {
-                    throw new KeyFileException(
-                        Path, $"The key file '{Path}' goes on after its key: remove line {lines.Number} and all that follows it.");
-                }
+                if (count > 3)
+                    throw new KeyFileException(Path, $"The key file '{Path}' goes on after its key: remove all after its third line.");
 
                 var key = Ed25519Key.Import(seed);
                 if (key.Peer == new PeerId(peer)) return key;
@@ -162,6 +159,7 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
         finally
         {
             CryptographicOperations.ZeroMemory(seed);
+            text.Clear();
         }
 
         throw new KeyFileException(

@@ -20,7 +20,8 @@ internal sealed class InvitationFile(string path)
     {
         try
         {
-            return Genesis.Parse(ReadText());
+            using var file = SmallFile.Open(path);
+            return Genesis.Parse(SmallFile.Read(file));
         }
         catch (Exception missing) when (missing is FileNotFoundException or DirectoryNotFoundException)
         {
@@ -33,20 +34,10 @@ internal sealed class InvitationFile(string path)
         catch (Exception invalid) when (invalid is FormatException or InvalidDataException)
         {
             throw new InvalidDataException(
-                $"The file '{path}' holds no valid invitation: it is empty, damaged or another kind of file. "
-                + "Copy the invitation again from a peer of the store, without other text. "
+                $"The file '{path}' holds no valid invitation: it is empty, damaged, has several, or is another kind of file. "
+                + "Copy the invitation again from a peer of the store. "
                 + "If UseInvitation has created it, the owner can also delete it, and start with create: true.",
                 invalid);
         }
-    }
-
-    private string ReadText()
-    {
-        // On Windows, the process that has just renamed the file may still hold it with the right to delete it.
-        using var file = new FileStream(path, new FileStreamOptions { Share = FileShare.Read | FileShare.Delete });
-        using var lines = new TextLineReader(file);
-        var text = new StringBuilder();
-        while (lines.ReadLine() is { IsEmpty: false } line) text.Append(line);
-        return text.ToString();
     }
 }

@@ -23,7 +23,7 @@ internal static class NewFile
             }
 
             // On Unix, File.Move checks the name and renames in two steps. So it could replace a file that was created in between.
-            if (OperatingSystem.IsWindows() || !UnixFiles.TryLink(temporary, path)) File.Move(temporary, path, overwrite: false);
+            if (OperatingSystem.IsWindows() || !TryLink(temporary, path)) File.Move(temporary, path, overwrite: false);
             folders.Flush();
             return true;
         }
@@ -34,6 +34,20 @@ internal static class NewFile
         finally
         {
             File.Delete(temporary);
+        }
+    }
+
+    /// <returns><see langword="false"/> if the name is taken, or the file system has no hard links.</returns>
+    private static bool TryLink(string file, string name)
+    {
+        try
+        {
+            File.CreateHardLink(name, file);
+            return true;
+        }
+        catch (Exception refused) when (refused is IOException or UnauthorizedAccessException)
+        {
+            return false;
         }
     }
 }

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Globalization;
-using System.Runtime.InteropServices;
 using System.Text;
 using Amazon.S3;
 using Amazon.S3.Model;
@@ -92,8 +91,7 @@ public sealed class S3Storage : IKeyValueStorage
         var name = NameOf(key);
         IKeyValueStorage.CheckValue(value);
         cancellationToken.ThrowIfCancellationRequested();
-        var bytes = MemoryMarshal.TryGetArray(value, out var segment) ? segment : value.ToArray();
-        using var content = new MemoryStream(bytes.Array!, bytes.Offset, bytes.Count, writable: false);
+        using var content = new ReadOnlyMemoryStream(value);
         var request = new PutObjectRequest
         {
             BucketName = _bucket,

@@ -313,7 +313,7 @@ internal sealed class BatchTable
         }
     }
 
-    private void RequireSpaceForIndex() => FreeSpace.Require(_file.Path, IndexBytesPerBatch * End, "The index of the batches");
+    private void RequireSpaceForIndex() => LogSpace.Require(_file.Path, IndexBytesPerBatch * End, "The index of the batches");
 
     private void RenewToken()
     {

@@ -32,7 +32,7 @@ internal sealed class LogRewrite(LogFile log)
     /// <exception cref="FeedStorageException">A row is damaged, there is no room, or the disk fails. The log keeps its content.</exception>
     public void RunWithNewIndexes()
     {
-        FreeSpace.Require(log.Path, log.Bytes, "A copy of the log");
+        LogSpace.Require(log.Path, log.Bytes, "A copy of the log");
         RunOnDisk(() =>
         {
             WriteRows();

@@ -29,7 +29,7 @@ internal sealed class StateFile(string log)
     {
         try
         {
-            FreeSpace.Require(log, state.Length, "The saved state");
+            LogSpace.Require(log, state.Length, "The saved state");
 
             // Under its own name only when it is complete.
             await File.WriteAllBytesAsync(_unfinished, state, cancellationToken).ConfigureAwait(false);

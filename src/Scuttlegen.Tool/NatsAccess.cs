@@ -38,7 +38,7 @@ internal readonly record struct NatsAccess(string? NKey, string? Credentials, st
         };
         try
         {
-            if (Ca is not null) X509Certificate2.CreateFromPem(TextFile.ReadAll(Ca, "The authority", TextFile.LargeFileBytes)).Dispose();
+            if (Ca is not null) X509Certificate2.CreateFromPem(TextFile.ReadAll(Ca, "The authority", TextFile.LargeFile)).Dispose();
             if (Cert is not null) X509Certificate2.CreateFromPemFile(Cert, Key).Dispose();
 
             // The extension method checks the other options, and says what is wrong with them.
@@ -57,6 +57,6 @@ internal readonly record struct NatsAccess(string? NKey, string? Credentials, st
 
     // The client's NKeyFile also needs the public key, which 'nk -gen user' does not write.
     private static string ReadSeed(string file) =>
-        Array.Find(TextFile.ReadAll(file, "The NKey").Split('\n'), static line => line.StartsWith("SU", StringComparison.Ordinal))
+        TextFile.ReadAll(file, "The NKey").Split('\n', StringSplitOptions.TrimEntries).FirstOrDefault(static line => line is ['S', 'U', ..])
         ?? throw new UsageException($"The file '{file}' holds no NKey seed of a user: a line that begins with SU.");
 }

@@ -38,7 +38,7 @@ internal sealed class RoomKeys : IDisposable
     private static string ReadDigits(string file)
     {
         // Programs such as xxd wrap the digits.
-        var content = string.Concat(TextFile.ReadAll(file, "The room key").Where(static digit => !TextLineReader.IsBlank(digit)));
+        var content = string.Concat(TextFile.ReadAll(file, "The room key").Where(static digit => !char.IsWhiteSpace(digit)));
         return content.Length == 2 * RoomKey.Size && content.All(char.IsAsciiHexDigit)
             ? content
             : throw new UsageException($"The file '{file}' holds no room key: {2 * RoomKey.Size} hexadecimal digits.");

@@ -118,7 +118,8 @@ public sealed class InvitationTests : IDisposable
         var valid = Encoding.ASCII.GetBytes(Invite(new StoreOptions(), "alice", create: true).Genesis!.ToString());
         var shortened = Enumerable.Range(0, valid.Length).Select(length => valid[..length]);
         var changed = Enumerable.Range(0, valid.Length).Select(at => (byte[])[.. valid[..at], (byte)(valid[at] ^ 1), .. valid[(at + 1)..]]);
-        byte[][] others = [[.. valid, (byte)'\n', .. valid], [0xc3, 0x28], new byte[100_000], File.ReadAllBytes(PathOf("alice.key"))];
+        var another = Encoding.ASCII.GetBytes($"\n{Genesis.Create(PeerId.NewRandom())}");
+        byte[][] others = [[.. valid, .. another], [0xc3, 0x28], new byte[100_000], File.ReadAllBytes(PathOf("alice.key"))];
 
         foreach (var content in shortened.Concat(changed).Concat(others))
         {

@@ -8,9 +8,7 @@ namespace Scuttlegen.Tool.Tests;
 public sealed class TextFileTests : IDisposable
 {
     private static readonly Encoding[] Encodings =
-    [
-        new UTF8Encoding(true), Encoding.Unicode, Encoding.BigEndianUnicode, new UnicodeEncoding(false, false), Encoding.UTF32,
-    ];
+        [new UTF8Encoding(false), new UTF8Encoding(true), Encoding.Unicode, Encoding.BigEndianUnicode, Encoding.UTF32];
 
     private readonly Workplace _place = new();
 
@@ -19,18 +17,21 @@ public sealed class TextFileTests : IDisposable
     public void Dispose() => _place.Dispose();
 
     [Fact]
-    public void Lines_and_their_numbers_are_the_same_however_the_bytes_arrive()
+    public void Lines_and_their_numbers_are_the_same_in_each_encoding()
     {
         var longLine = string.Concat(Enumerable.Repeat("ü😀", 3000));
-        var text = $"a\r\n\r\n \tb c\u00a0\r\ufeffd\n\n{longLine}\r\ne\r";
-        foreach (var (encoding, step) in Encodings.SelectMany(static encoding => new[] { (encoding, 1), (encoding, 100_000) }))
-        {
-            using var bytes = new Trickle([.. encoding.Preamble, .. encoding.GetBytes(text)], step);
-            using var reader = new TextLineReader(bytes, longLine.Length, bytes.Length);
-            var lines = new List<(string, int)>();
-            while (reader.ReadLine() is { IsEmpty: false } line) lines.Add((line.ToString(), reader.Number));
-            Assert.Equal([("a", 1), ("b c", 3), ("d", 4), (longLine, 6), ("e", 7)], lines);
-        }
+        var text = $"a\r\n\r\n \tb c\u00a0\rd\n\n{longLine}\r\ne\r";
+        Assert.All(Encodings, encoding => Assert.Equal(
+            [(1, "a"), (3, "b c"), (4, "d"), (6, longLine), (7, "e")],
+            TextFile.ReadLines(_place.Write("lines.txt", text, encoding), "The input")));
+    }
+
+    [Fact]
+    public void Another_code_page_is_refused_also_after_a_byte_order_mark()
+    {
+        File.WriteAllBytes(_place["mixed.txt"], [.. Encoding.UTF8.Preamble, .. Encoding.Latin1.GetBytes("Küche")]);
+        var refused = Assert.Throws<UsageException>(() => TextFile.ReadAll(_place["mixed.txt"], "The input"));
+        Assert.Contains("Save the file as UTF-8", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -46,7 +47,7 @@ public sealed class TextFileTests : IDisposable
         }
 
         _place.Write("ann.key", text + text);
-        Assert.Contains("remove line 4", await Workplace.ErrorOfAsync(ExitCode.Failure, "keys", "show", file), StringComparison.Ordinal);
+        Assert.Contains("goes on after", await Workplace.ErrorOfAsync(ExitCode.Failure, "keys", "show", file), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -59,15 +60,17 @@ public sealed class TextFileTests : IDisposable
             (await Workplace.RunAsync("genesis", "invite", Invitation, "--store", "board")).Output,
             (await Workplace.RunAsync("genesis", "invite", Invitation, "--store", "board", "--json")).Output,
         ];
+        using var key = Identities.KeyOf(1);
         foreach (var text in texts)
         {
-            Assert.Equal(Identities.Genesis, GenesisText.Read(text));
-            Assert.Equal(Identities.Genesis, GenesisText.Read(_place.Write("mail.txt", text, Encoding.Unicode)));
+            Assert.Equal(Identities.Genesis, GenesisArgument.Read(text));
+            Assert.Equal(Identities.Genesis, GenesisArgument.Read(_place.Write("mail.txt", text, Encoding.Unicode)));
+            Assert.Equal(Identities.Genesis, new StoreOptions().UseEd25519(key).UseInvitation(_place["mail.txt"]).Genesis);
         }
 
         var other = Genesis.Create(Identities.Genesis.Owner).ToString();
-        Assert.Contains("2 different", Assert.Throws<UsageException>(() => GenesisText.Read($"{Invitation}\n{other}")).Message);
-        Assert.Contains("not a valid", Assert.Throws<UsageException>(() => GenesisText.Read($"{Invitation}\n{other[..^1]}")).Message);
+        Assert.Contains("2 different", Assert.Throws<UsageException>(() => GenesisArgument.Read($"{Invitation}\n{other}")).Message);
+        Assert.Contains("not a valid", Assert.Throws<UsageException>(() => GenesisArgument.Read($"{Invitation}\n{other[..^1]}")).Message);
     }
 
     [Fact]
@@ -90,18 +93,12 @@ public sealed class TextFileTests : IDisposable
 
     [Theory]
     [InlineData("4,194,304 characters", "log", "import", "new.db", "--store", "board", "--unsigned", "--input")]
-    [InlineData("16,777,216 bytes", "log", "show", "new.db", "--contract")]
-    [InlineData("16,777,216 bytes", "serve", "--config")]
-    [InlineData("65,536 bytes", "log", "show", "new.db", "--room-key")]
-    [InlineData("65,536 bytes", "genesis", "show")]
+    [InlineData("16,777,216 characters", "serve", "--config")]
+    [InlineData("65,536 characters", "log", "show", "new.db", "--room-key")]
+    [InlineData("65,536 characters", "genesis", "show")]
     public async Task A_huge_file_is_refused_with_its_limit(string limit, params string[] arguments)
     {
-        var file = _place.Write("huge.txt", new string('a', TextFile.LargeFileBytes + 1));
+        var file = _place.Write("huge.txt", new string('a', TextFile.LargeFile + 1));
         Assert.Contains(limit, await Workplace.ErrorOfAsync(ExitCode.Usage, [.. arguments, file]), StringComparison.Ordinal);
-    }
-
-    private sealed class Trickle(byte[] bytes, int step) : MemoryStream(bytes)
-    {
-        public override int Read(byte[] buffer, int offset, int count) => base.Read(buffer, offset, Math.Min(count, step));
     }
 }

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace Scuttlegen.Browser;
 
 /// <summary>
@@ -22,12 +20,13 @@ internal static class KeyFile
     {
         var seed = new byte[SeedSize];
         Span<byte> peer = stackalloc byte[PeerId.Size];
-        using var lines = new TextLineReader(new MemoryStream(Encoding.UTF8.GetBytes(text)));
-        if (lines.ReadLine() is not Title)
+        // A text that was read from a file may still have its byte order mark.
+        var lines = text.TrimStart('\ufeff').Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        if (lines is not [Title, ..])
             throw new InvalidDataException($"This is not the text of a key file. It must begin with the line '{Title}'.");
-        return Convert.TryFromBase64Chars(lines.ReadLine(), seed, out var seedSize) && seedSize == SeedSize
-            && Convert.TryFromBase64Chars(lines.ReadLine(), peer, out var peerSize) && peerSize == PeerId.Size
-            && lines.ReadLine().IsEmpty
+        return lines is [_, var seedLine, var peerLine]
+            && Convert.TryFromBase64Chars(seedLine, seed, out var seedSize) && seedSize == SeedSize
+            && Convert.TryFromBase64Chars(peerLine, peer, out var peerSize) && peerSize == PeerId.Size
                 ? (seed, new PeerId(peer))
                 : throw Damaged();
     }

@@ -1,4 +1,4 @@
-using System.Text;
+using System.Text.Unicode;
 using Scuttlegen.Crdt.Sequences;
 
 namespace Scuttlegen.Crdt;
@@ -189,11 +189,7 @@ public sealed partial class ReplicatedText
 
     internal static void RequireWholeCharacters(string text)
     {
-        for (var index = text.AsSpan().IndexOfAnyInRange('\ud800', '\udfff'); index >= 0 && index < text.Length; index++)
-        {
-            if (!char.IsSurrogate(text[index])) continue;
-            if (!Rune.TryGetRuneAt(text, index, out _)) throw new ArgumentException($"The text has a lone surrogate at index {index}.", nameof(text));
-            index++;
-        }
+        var index = Utf16.IndexOfInvalidSubsequence(text);
+        if (index >= 0) throw new ArgumentException($"The text has a lone surrogate at index {index}.", nameof(text));
     }
 }

@@ -110,7 +110,7 @@ internal sealed partial class NamedLog(string path, string name, string? movedFr
             log =>
             {
                 // It is written to the write-ahead log, and later to the file.
-                FreeSpace.Require(Shared.Storage.File.Path, 2L * state.Length, "The saved state");
+                LogSpace.Require(Shared.Storage.File.Path, 2L * state.Length, "The saved state");
                 log.Write(LogValues.State, state);
             },
             cancellationToken);

@@ -79,7 +79,7 @@ internal sealed class ShowGenesisCommand : ToolCommand<ShowGenesisCommand.Settin
 {
     protected override Task<int> RunAsync(Terminal terminal, Settings settings, CancellationToken cancellationToken)
     {
-        var genesis = GenesisText.Read(settings.Text);
+        var genesis = GenesisArgument.Read(settings.Text);
         if (settings.Json)
         {
             terminal.WriteJson(GenesisFacts.Of(genesis));
@@ -111,7 +111,7 @@ internal sealed class InviteCommand : ToolCommand<InviteCommand.Settings>
 {
     protected override Task<int> RunAsync(Terminal terminal, Settings settings, CancellationToken cancellationToken)
     {
-        var genesis = GenesisText.Read(settings.Text);
+        var genesis = GenesisArgument.Read(settings.Text);
         var id = StoreId.Create(settings.Store, settings.Room, genesis);
         if (settings.Json)
         {

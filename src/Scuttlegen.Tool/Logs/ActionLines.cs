@@ -31,12 +31,12 @@ internal sealed class ActionLines(WireContract contract)
     public List<(string Kind, byte[] Payload)> Read(string path, Action<double> report, CancellationToken cancellationToken)
     {
         var actions = new List<(string, byte[])>();
-        foreach (var (number, line) in TextFile.ReadLines(path, "The input", MaxLineLength, long.MaxValue, report))
+        foreach (var (number, line) in TextFile.ReadLines(path, "The input", report))
         {
             cancellationToken.ThrowIfCancellationRequested();
             try
             {
-                CheckShape(line.AsSpan().Trim());
+                CheckShape(line);
                 using var json = JsonDocument.Parse(line, Payload.JsonOptions);
                 actions.Add(ReadAction(json.RootElement, inExport: false));
             }
@@ -53,6 +53,8 @@ internal sealed class ActionLines(WireContract contract)
     private static void CheckShape(ReadOnlySpan<char> line)
     {
         const string Wanted = "but the input must be JSON Lines, with one whole action on each line. Convert the file with";
+        if (line.Length > MaxLineLength)
+            throw new FormatException(FormattableString.Invariant($"This line is longer than {MaxLineLength:N0} characters."));
         if (line is ['[', ..]) throw new FormatException($"This begins a JSON array, {Wanted} jq -c '.[]'.");
         if (line is ['{', ..] and [.., '{' or '[' or ','] and not [.., '}', ','])
             throw new FormatException($"This object goes on in the next line, {Wanted} jq -c '.'.");

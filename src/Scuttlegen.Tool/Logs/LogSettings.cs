@@ -107,13 +107,13 @@ internal class StoreSettings : NatsSettings
     /// <exception cref="UsageException">The store was not named, or the genesis cannot be read.</exception>
     public StoreId RequireStoreId() => Genesis is null
         ? StoreId.Create(RequireStore(), Room ?? "")
-        : StoreId.Create(RequireStore(), Room ?? "", GenesisText.Read(Genesis));
+        : StoreId.Create(RequireStore(), Room ?? "", GenesisArgument.Read(Genesis));
 
     /// <summary>Sets the options that all peers of the store share.</summary>
     public StoreOptions Configure(StoreOptions options) => options with
     {
         Room = Room ?? "",
-        Genesis = Genesis is null ? null : GenesisText.Read(Genesis),
+        Genesis = Genesis is null ? null : GenesisArgument.Read(Genesis),
         MaxClockLead = MaxClockLead ?? options.MaxClockLead,
         PeerName = "scuttlegen log",
         LoggerFactory = NullLoggerFactory.Instance,

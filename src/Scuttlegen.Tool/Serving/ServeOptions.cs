@@ -78,7 +78,7 @@ internal sealed record ServeOptions
     /// <exception cref="UsageException">The file cannot be read. The message says where it is wrong.</exception>
     public static ServeOptions Read(string path)
     {
-        var text = Encoding.UTF8.GetBytes(TextFile.ReadAll(path, "The configuration file", TextFile.LargeFileBytes));
+        var text = Encoding.UTF8.GetBytes(TextFile.ReadAll(path, "The configuration file", TextFile.LargeFile));
         new ConfigurationCheck(path, text).Run(Json.GetTypeInfo(typeof(ServeOptions)));
         return JsonSerializer.Deserialize<ServeOptions>(text, Json)!.RelativeTo(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
@@ -124,7 +124,7 @@ internal sealed record ServeOptions
         {
             File = store.File is null ? null : Path.Combine(folder, store.File),
             RoomKey = store.RoomKey is null ? null : Path.Combine(folder, store.RoomKey),
-            Genesis = store.Genesis is null || GenesisText.IsText(store.Genesis) ? store.Genesis : Path.Combine(folder, store.Genesis),
+            Genesis = store.Genesis is null || GenesisArgument.IsText(store.Genesis) ? store.Genesis : Path.Combine(folder, store.Genesis),
         })],
     };
 }

@@ -171,7 +171,7 @@ internal sealed class Server : IAsyncDisposable
             if (store.Name.Length == 0) throw new UsageException("The name is empty. It is that of the store's type.");
             LookalikeNames.Warn(store, log);
             ReadRoomKeys(store).Dispose();
-            var genesis = store.Genesis is null ? null : GenesisText.Read(store.Genesis);
+            var genesis = store.Genesis is null ? null : GenesisArgument.Read(store.Genesis);
             Describe(new StoreOptions(), store, genesis, log).Validate();
             return genesis;
         }

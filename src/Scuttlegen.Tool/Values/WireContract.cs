@@ -24,7 +24,7 @@ internal sealed class WireContract
         foreach (var path in paths)
         {
             var hasHeader = false;
-            foreach (var (number, line) in TextFile.ReadLines(path, "The wire contract", TextFile.LargeFileBytes, TextFile.LargeFileBytes))
+            foreach (var (number, line) in TextFile.ReadLines(path, "The wire contract"))
             {
                 if (line[0] == '#') hasHeader |= line.StartsWith(Header, StringComparison.Ordinal);
                 else if (hasHeader) contract.Add(line, path, number);

@@ -85,14 +85,31 @@ public sealed class GenesisTests
 
         string?[] others =
         [
-            null, "", "scuttlegen:", text + "A", text + "=", "A " + text, text[11..], text.ToUpperInvariant(),
+            null, "", "scuttlegen:", text[11..], text.ToUpperInvariant(),
             "scuttlegen:" + new string('A', 100_000),
         ];
         foreach (var other in others)
             Assert.False(Genesis.TryParse(other, out _));
         Assert.Equal(text, Genesis.Parse($" {text.Insert(72, "\r\n  ")}\n").ToString());
-        var thrown = Assert.Throws<FormatException>(() => Genesis.Parse(text + "A"));
+        var thrown = Assert.Throws<FormatException>(() => Genesis.Parse(text[..^1]));
         Assert.Contains("scuttlegen:", thrown.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void It_is_found_among_other_text_however_that_is_wrapped()
+    {
+        var genesis = Genesis.Create(Owner, "home", AccessRole.None, Nonce);
+        var mail = $"Join with scuttlegen: \u200b{genesis} Regards. Once more: \"{genesis}\". Run --genesis scuttlegen:…";
+        for (var width = 1; width <= mail.Length; width++)
+            Assert.Equal(genesis, Genesis.Parse(string.Join("\r\n> ", mail.Chunk(width).Select(static line => new string(line)))));
+    }
+
+    [Fact]
+    public void A_text_with_a_second_invitation_is_refused_also_if_that_is_damaged()
+    {
+        var (first, second) = (Genesis.Create(Owner, "home").ToString(), Genesis.Create(Owner, "work").ToString());
+        Assert.Contains("2 different", Assert.Throws<FormatException>(() => Genesis.Parse($"{first}\n{second}")).Message);
+        Assert.False(Genesis.TryParse($"{first}\n{second[..^1]}", out _));
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Security.Cryptography;
 using Scuttlegen.Wire;
@@ -33,12 +32,10 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
 
     private const string Format = "scuttlegen genesis 1";
     private const string FormatWithState = "scuttlegen genesis 2";
-    private const string Prefix = "scuttlegen:";
-    private const int ChecksumSize = 4;
     private const int FormatLength = 20;
 
     // In UTF-8, a character takes up to 3 bytes.
-    private const int MaxBytes = FieldSize.Small
+    internal const int MaxBytes = FieldSize.Small
         + FieldSize.ShortStringHead + FormatLength
         + FieldSize.PeerId
         + FieldSize.Small + NonceSize
@@ -113,8 +110,7 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
     /// <remarks>
     /// Use this method if a store has no owner, or if the owner's key was lost or stolen. Take the state of the old store
     /// (<see cref="Store{TState}.ExportStateAsync(CancellationToken)"/>), and give the new genesis to everybody who is to
-    /// take part. The roles in the old store's <see cref="AccessControl"/> are not taken over. Peers of version 0.1 cannot read such a
-    /// genesis.
+    /// take part. The roles in the old store's <see cref="AccessControl"/> are not taken over.
     /// </remarks>
     /// <param name="beginning">
     /// The state of the old store. Open the new store with this state (<see cref="StoreOptions.Beginning"/>) on at least one peer.
@@ -195,12 +191,19 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
         return new Genesis(owner, nonce, name, defaultRole, beginning);
     }
 
-    /// <summary>Reads the text that <see cref="ToString"/> returns. White space, such as line ends in it, is ignored.</summary>
-    /// <exception cref="FormatException">The text is not that of a genesis, or part of it was changed or left out.</exception>
-    public static Genesis Parse(ReadOnlySpan<char> text) =>
-        TryParse(text, out var genesis)
-            ? genesis
-            : throw new FormatException($"The text is not a valid invitation. Copy all of it, from '{Prefix}' on, without changes.");
+    /// <summary>
+    /// Reads the text that <see cref="ToString"/> returns. It may be wrapped, and have other text around it, as in a mail or in the output
+    /// of <c>scuttlegen genesis invite</c>.
+    /// </summary>
+    /// <exception cref="FormatException">The text holds no genesis, a damaged one, or several different ones.</exception>
+    public static Genesis Parse(ReadOnlySpan<char> text) => GenesisText.FindAll(text) switch
+    {
+        [{ } genesis] => genesis,
+        [_, _, ..] several when !several.Contains(null) => throw new FormatException(
+            $"The text holds {several.Count} different invitations. Keep only the one that is meant."),
+        _ => throw new FormatException(
+            $"The text is not a valid invitation. Copy all of it, from '{GenesisText.Prefix}' on, without changes."),
+    };
 
     static Genesis IParsable<Genesis>.Parse(string s, IFormatProvider? provider) => Parse(s);
 
@@ -212,48 +215,11 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
     static bool ISpanParsable<Genesis>.TryParse(
         ReadOnlySpan<char> s, IFormatProvider? provider, [MaybeNullWhen(false)] out Genesis result) => TryParse(s, out result);
 
-    /// <summary>Reads the text that <see cref="ToString"/> returns. White space, such as line ends in it, is ignored.</summary>
-    /// <returns>Whether the text is that of a genesis.</returns>
+    /// <inheritdoc cref="Parse(ReadOnlySpan{char})" path="/summary"/>
+    /// <returns>Whether the text holds exactly one genesis.</returns>
     public static bool TryParse(ReadOnlySpan<char> text, [NotNullWhen(true)] out Genesis? result)
     {
-        // Mail programs and terminals wrap long lines, and files end with a line end.
-        Span<char> joined = stackalloc char[Prefix.Length + Base64Url.GetEncodedLength(MaxBytes + ChecksumSize)];
-        var length = 0;
-        result = null;
-        foreach (var character in text)
-        {
-            if (char.IsWhiteSpace(character)) continue;
-            if (length == joined.Length) return false;
-            joined[length++] = character;
-        }
-
-        return TryParseExactly(joined[..length], out result);
-    }
-
-    private static bool TryParseExactly(ReadOnlySpan<char> text, [NotNullWhen(true)] out Genesis? result)
-    {
-        result = null;
-        Span<byte> bytes = stackalloc byte[MaxBytes + ChecksumSize + 2];
-        if (!text.StartsWith(Prefix, StringComparison.Ordinal) || Base64Url.GetMaxDecodedLength(text.Length - Prefix.Length) > bytes.Length)
-            return false;
-        var encoded = text[Prefix.Length..];
-        if (!Base64Url.IsValid(encoded) || !Base64Url.TryDecodeFromChars(encoded, bytes, out var length) || length <= ChecksumSize)
-            return false;
-        var content = bytes[..(length - ChecksumSize)];
-        if (!SHA256.HashData(content).AsSpan(0, ChecksumSize).SequenceEqual(bytes[content.Length..length])) return false;
-        Genesis read;
-        try
-        {
-            read = FromBytes(content);
-        }
-        catch (WireFormatException)
-        {
-            return false;
-        }
-
-        // The base64url decoder also accepts padding and stray bits at the end. But each genesis has only one valid text, so
-        // compare the input with that text.
-        if (text.SequenceEqual(read.ToString())) result = read;
+        result = GenesisText.FindAll(text) is [var only] ? only : null;
         return result is not null;
     }
 
@@ -261,13 +227,7 @@ public sealed class Genesis : IEquatable<Genesis>, ISpanParsable<Genesis>
     /// The genesis as text, to be given to other people: <c>scuttlegen:</c>, followed by about 100 characters, or more if there is a name
     /// or the store begins with the state of another one. Each of these characters is a letter, a digit, <c>-</c> or <c>_</c>.
     /// </summary>
-    public override string ToString()
-    {
-        Span<byte> bytes = stackalloc byte[MaxBytes + ChecksumSize];
-        _bytes.CopyTo(bytes);
-        SHA256.HashData(_bytes).AsSpan(0, ChecksumSize).CopyTo(bytes[_bytes.Length..]);
-        return Prefix + Base64Url.EncodeToString(bytes[..(_bytes.Length + ChecksumSize)]);
-    }
+    public override string ToString() => GenesisText.Write(_bytes);
 
     /// <inheritdoc/>
     public bool Equals([NotNullWhen(true)] Genesis? other) => other is not null && _bytes.AsSpan().SequenceEqual(other._bytes);

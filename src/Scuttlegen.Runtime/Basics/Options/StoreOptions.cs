@@ -1,8 +1,7 @@
 using System.ComponentModel;
-using System.Buffers;
 using System.Collections.Immutable;
 using System.Globalization;
-using System.Text;
+using System.Text.Unicode;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Wire;
@@ -271,7 +270,7 @@ public sealed record StoreOptions
         NotNull(LoggerFactory, nameof(LoggerFactory));
         NotNull(ReplayAfterCrash, nameof(ReplayAfterCrash));
         NotNull(TimeProvider, nameof(TimeProvider));
-        Option.Require(IsEncodable(Room), nameof(Room), "text without lone surrogates", "text with a lone surrogate");
+        Option.Require(Utf16.IsValid(Room), nameof(Room), "text without lone surrogates", "text with a lone surrogate");
         RequireName(PeerName, nameof(PeerName));
         RequireName(Build?.Name, $"{nameof(Build)}.{nameof(ApplicationBuild.Name)}");
         RequireName(Build?.Version, $"{nameof(Build)}.{nameof(ApplicationBuild.Version)}");
@@ -335,18 +334,7 @@ public sealed record StoreOptions
     {
         const int most = HeartbeatMessage.MaxNameLength;
         Option.Require(name is not { Length: > most }, option, $"at most {most} characters long", name);
-        Option.Require(name is null || IsEncodable(name), option, "text without lone surrogates", "text with a lone surrogate");
-    }
-
-    private static bool IsEncodable(string text)
-    {
-        for (var rest = text.AsSpan(); !rest.IsEmpty;)
-        {
-            if (Rune.DecodeFromUtf16(rest, out _, out var consumed) != OperationStatus.Done) return false;
-            rest = rest[consumed..];
-        }
-
-        return true;
+        Option.Require(name is null || Utf16.IsValid(name), option, "text without lone surrogates", "text with a lone surrogate");
     }
 }
 

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Text;
+using System.Text.Unicode;
 
 namespace Scuttlegen.Wire;
 
@@ -198,9 +199,7 @@ public ref partial struct CborReader
         var bytes = ReadBytes();
         var text = new char[bytes.Length / 2];
         for (var i = 0; i < text.Length; i++) text[i] = (char)BinaryPrimitives.ReadUInt16LittleEndian(bytes[(2 * i)..]);
-
-        // Encoding.Unicode replaces lone surrogates.
-        return bytes.Length % 2 == 0 && !Encoding.Unicode.GetChars(bytes.ToArray()).SequenceEqual(text)
+        return bytes.Length % 2 == 0 && !Utf16.IsValid(text)
             ? new string(text)
             : throw new WireFormatException(WireFormatError.InvalidText, start, "Expected a text string, but found a byte string");
     }

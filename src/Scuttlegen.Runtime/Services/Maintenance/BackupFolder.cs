@@ -27,10 +27,7 @@ internal sealed class BackupFolder(string path, StoreId store, PeerId peer, byte
     /// <exception cref="IOException">Too little space is free.</exception>
     public void RequireSpaceFor(long bytes)
     {
-        // The shares of Windows and some virtual file systems do not tell their size.
-        if (path.StartsWith(@"\\", StringComparison.Ordinal)) return;
-        var disk = new DriveInfo(path);
-        if (disk.TotalSize == 0 || disk.AvailableFreeSpace / 2 >= bytes) return;
+        if (FreeSpace.Allows(path, bytes)) return;
         throw new IOException($"Less than twice the log's {bytes} bytes is free. Free some space, or keep fewer backups.");
     }
 

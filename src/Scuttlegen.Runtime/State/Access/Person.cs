@@ -1,5 +1,5 @@
 using System.Collections.Immutable;
-using System.Text;
+using System.Text.Unicode;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.People;
@@ -138,12 +138,7 @@ public sealed class Person : IEquatable<Person>, ICborCodec<Person>
     private static string? FindFault(string subject, string text, int shortest, int longest)
     {
         if (text.Length < shortest || text.Length > longest) return $"{subject} has {shortest} to {longest} characters, not {text.Length}.";
-        for (var at = 0; at < text.Length;)
-        {
-            if (!Rune.TryGetRuneAt(text, at, out var rune)) return $"{subject} has a lone surrogate at index {at}.";
-            at += rune.Utf16SequenceLength;
-        }
-
-        return null;
+        var at = Utf16.IndexOfInvalidSubsequence(text);
+        return at < 0 ? null : $"{subject} has a lone surrogate at index {at}.";
     }
 }

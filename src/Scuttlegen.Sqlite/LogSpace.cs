@@ -1,7 +1,7 @@
 namespace Scuttlegen.Sqlite;
 
-/// <summary>Keeps what a store can do without from filling its disk. A disk that is full for only a moment stops the store.</summary>
-internal static class FreeSpace
+/// <summary>Refuses writes beside a log that the store can do without, if they could fill the disk.</summary>
+internal static class LogSpace
 {
     /// <summary>Demands that a write takes at most half of the free space beside a log.</summary>
     /// <param name="log">The path of the log.</param>
@@ -10,10 +10,7 @@ internal static class FreeSpace
     /// <exception cref="FeedStorageException">Too little space is free.</exception>
     public static void Require(string log, long bytes, string purpose)
     {
-        // The shares of Windows and some virtual file systems do not tell their size.
-        if (log.StartsWith(@"\\", StringComparison.Ordinal)) return;
-        var disk = new DriveInfo(Path.GetDirectoryName(log)!);
-        if (disk.TotalSize == 0 || disk.AvailableFreeSpace / 2 >= bytes + DamagedPages.PageSize) return;
+        if (FreeSpace.Allows(Path.GetDirectoryName(log)!, bytes + DamagedPages.PageSize)) return;
         throw new FeedStorageException(
             FeedStorageError.Full,
             log,
