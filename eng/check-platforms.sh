@@ -2,23 +2,20 @@
 # eng/check-platforms.sh [--no-build] [PART...] checks that peers agree on the runtimes of eng/run-on.sh. Without a part, it runs all:
 #   library   the differential test of the base library
 #   room      one room with a peer on each runtime
-#   promises  the files of all releases, codecs, draws, CRDTs and state hashes, on .NET 10, under Wine and under QEMU
-#   files     the quick tests of SQLite, keys and the tool, on .NET 10 and under Wine
-#   net11     the host with EF Core 11
+#   promises  the files of all releases, codecs, draws, CRDTs and state hashes, under Wine and under QEMU
+#   files     the quick tests of SQLite, keys and the tool, under Wine
+#   ef11      the host with EF Core 11
 set -euo pipefail
 cd "$(dirname "$0")/.."
 builds=1 failed=0 logs="$PWD/artifacts/platforms"
 if [ "${1:-}" = --no-build ]; then builds=0; shift; fi
-[ $# -gt 0 ] || set -- library room promises files net11
+[ $# -gt 0 ] || set -- library room promises files ef11
 mkdir -p "$logs"
 
-# Tests start further programs with the installed runtime.
-export DOTNET_ROLL_FORWARD=Major
-
-# build FOLDER: builds the project for .NET 10, and sets $program to its assembly.
+# build FOLDER: builds the project, and sets $program to its assembly.
 build() {
-  [ "$builds" -eq 0 ] || dotnet build "$1" --configuration Release --verbosity quiet --nologo -p:UseOldestFramework=true
-  program="$PWD/$1/bin/Release/net10.0/$(basename "$1").dll"
+  [ "$builds" -eq 0 ] || dotnet build "$1" --configuration Release --verbosity quiet --nologo
+  program="$PWD/$1/bin/Release/net11.0/$(basename "$1").dll"
 }
 
 # check NAME COMMAND...: the output goes to a file, because Wine's services keep a pipe open.
@@ -44,15 +41,15 @@ for part in "$@"; do
   case "$part" in
     library)
       build tests/Shared/RuntimeComparison
-      check library eng/run-on.sh net10 "$program" net11 optimized windows arm64 wasm
+      check library dotnet "$program" net11 optimized windows arm64 wasm
       tail -n 40 "$logs/library.log"
       ;;
     room)
       build tests/Shared/PlatformPeer
-      check room eng/run-on.sh net10 "$program" net11 windows arm64
+      check room dotnet "$program" windows arm64
       ;;
     promises)
-      others="net10 windows arm64"
+      others="windows arm64"
       build tests/Scuttlegen.Releases.Tests
       run_tests "$others" --filter-class '*.'{Sample,Frame,Log,ConfirmedBytes,ReleasedValue,ReleasedCrdt,ReleasedText}Tests
       build tests/Scuttlegen.Runtime.Tests
@@ -63,10 +60,10 @@ for part in "$@"; do
     files)
       for name in Sqlite Ed25519 Tool; do
         build "tests/Scuttlegen.$name.Tests"
-        run_tests "net10 windows"
+        run_tests windows
       done
       ;;
-    net11)
+    ef11)
       build tests/Scuttlegen.Rooms.Tests
       rm -rf "$logs/ef11"
       cp -a "$(dirname "$program")" "$logs/ef11"

@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
 # eng/run-on.sh PLATFORM PROGRAM.dll [ARGUMENT...] runs a built program on another runtime. It needs Linux on x64.
-#   net10      .NET 10
-#   optimized  the same, with all code optimized at once, and without AVX2
 #   net11      the installed runtime
-#   windows    .NET 10 for Windows, under Wine
-#   arm64      .NET 10 for Linux on Arm, under QEMU
-#   wasm       .NET 10 for browsers, under Node.js; the program cannot use files or sockets
-# Build the program with -p:UseOldestFramework=true.
+#   optimized  the same, with all code optimized at once, and without AVX2
+#   windows    .NET for Windows, under Wine
+#   arm64      .NET for Linux on Arm, under QEMU
+#   wasm       .NET for browsers, under Node.js; the program cannot use files or sockets
+#   net10      .NET 10, on which stored logs were written; only the probes of the base library run there
 # The first use of a platform restores its runtime into artifacts/runtimes, or into $SCUTTLEGEN_RUNTIMES.
 set -euo pipefail
 fail() { echo "$1" >&2; exit 2; }
@@ -14,12 +13,12 @@ need() { command -v "$1" >/dev/null || fail "$platform needs $1. On Debian, inst
 
 [ $# -ge 2 ] || fail "Usage: eng/run-on.sh net10|optimized|net11|windows|arm64|wasm PROGRAM.dll [ARGUMENT...]"
 [ -f "$2" ] || fail "$2 does not exist. Build it first."
-eng="$(dirname "$(realpath "$0")")" platform="$1" program="$(realpath "$2")" version=10.0.12
+eng="$(dirname "$(realpath "$0")")" platform="$1" program="$(realpath "$2")" version=11.0.0
 shift 2
 
 case "$platform" in
-  net10) rid=linux-x64 ;;
-  optimized) DOTNET_TieredCompilation=0 DOTNET_EnableAVX2=0 exec "$eng/run-on.sh" net10 "$program" "$@" ;;
+  net10) rid=linux-x64 version=10.0.12 ;;
+  optimized) DOTNET_TieredCompilation=0 DOTNET_EnableAVX2=0 exec "$eng/run-on.sh" net11 "$program" "$@" ;;
   net11) exec dotnet exec --roll-forward LatestMajor "$program" "$@" ;;
   windows) rid=win-x64; need wine "wine wine64"; need micromamba "micromamba, from conda-forge" ;;
   arm64) rid=linux-arm64; need qemu-aarch64 "qemu-user libssl3:arm64 libicu72:arm64 libstdc++6:arm64" ;;
@@ -59,7 +58,7 @@ mkdir -p "$home"
   fi
   if [ "$platform" = windows ]; then
     # Some tests start dotnet.exe, which no NuGet package has.
-    micromamba create --yes --quiet --prefix "$home/conda" --platform win-64 --no-deps --channel conda-forge dotnet-runtime=10 >&2
+    micromamba create --yes --quiet --prefix "$home/conda" --platform win-64 --no-deps --channel conda-forge dotnet-runtime=11 >&2
     mv "$home/conda/dotnet/dotnet.exe" "$home"
     rm -r "$home/conda"
     wine winecfg -v win10 >"$home/winecfg.log" 2>&1 9>&-

@@ -4,7 +4,7 @@ using Mono.Cecil;
 namespace Scuttlegen.Rooms.Tests.Databases;
 
 /// <summary>
-/// The packages are compiled against version 10 of .NET, EF Core and the database drivers, but applications may bring later versions.
+/// The packages are compiled against EF Core 10, because MariaDB has no newer provider. Other applications bring version 11.
 /// <c>eng/check-platforms.sh</c> runs these tests with version 11. They also cover code that no other test reaches.
 /// </summary>
 public sealed class BinaryCompatibilityTests

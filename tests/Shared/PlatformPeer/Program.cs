@@ -1,5 +1,4 @@
 // PlatformPeer PLATFORM... starts a peer on each platform of eng/run-on.sh, and joins them. All write, and must reach one state.
-// With net11, a reducer with a warning then makes them diverge, and the report must name both runtimes.
 using System.Diagnostics;
 using System.Globalization;
 using PlatformPeer;
@@ -18,8 +17,6 @@ if (args is ["--dial", var hub, var count, var log])
 
 var (address, folder) = ($"127.0.0.1:{Ports.Reserve()}", Directory.CreateTempSubdirectory("scuttlegen-platforms-"));
 await using var store = await TillStore.OpenAsync(o => o.UseEd25519().UseTcp(listen: address));
-var traced = new TaskCompletionSource<DivergenceTraced>(TaskCreationOptions.RunContinuationsAsynchronously);
-using var events = store.SubscribeToEvents(happened => _ = happened is DivergenceTraced found && traced.TrySetResult(found));
 var peers = Array.ConvertAll(args, Start);
 try
 {
@@ -31,11 +28,7 @@ try
         if (hash is null || hash != await selling) return 1;
     }
 
-    if (!args.Contains("net11")) return 0;
-    store.Dispatch(new Rounded(2.675));
-    var report = await traced.Task.WaitAsync(limit);
-    Console.WriteLine(report.Message);
-    return report.Differences is [{ Here: "2.68", There: "2.67" }] && report.Message.Contains(".NET 11", StringComparison.Ordinal) ? 0 : 1;
+    return 0;
 }
 finally
 {

@@ -8,14 +8,11 @@ namespace PlatformPeer;
 [GossipAction]
 public sealed partial record Sold(string Item, double Price, ReplicatedText.Edit Note);
 
-[GossipAction]
-public sealed partial record Rounded(double Price);
-
 public sealed record Sale(Guid Id, double Draw, double Price, decimal Amount, byte Level, double Share, ImmutableArray<double> Shares);
 
-public sealed record Till(ImmutableList<Sale> Sales, ORSet<string> Items, ReplicatedText Notes, double Price)
+public sealed record Till(ImmutableList<Sale> Sales, ORSet<string> Items, ReplicatedText Notes)
 {
-    public static Till Initial { get; } = new([], ORSet<string>.Empty, ReplicatedText.Empty, 0);
+    public static Till Initial { get; } = new([], ORSet<string>.Empty, ReplicatedText.Empty);
 }
 
 [GossipStore(typeof(Till))]
@@ -35,9 +32,4 @@ public sealed partial class TillStore
             Notes = till.Notes.Apply(sold.Note, Dot.From(context)),
         };
     }
-
-#pragma warning disable SCUT1020 // The test needs a divergence between .NET 10 and .NET 11.
-    [Reducer]
-    internal static Till Round(Till till, Rounded rounded) => till with { Price = Math.Round(rounded.Price, 2) };
-#pragma warning restore SCUT1020
 }

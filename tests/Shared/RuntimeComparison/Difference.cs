@@ -2,7 +2,7 @@ using RuntimeComparison.Harness;
 
 namespace RuntimeComparison;
 
-/// <summary>A case whose result on a platform is not that of .NET 10 on x64.</summary>
+/// <summary>A case whose result on a platform is not the expected one.</summary>
 internal sealed record Difference(Probe Probe, string Platform, string Inputs, string Expected, string Actual)
 {
     /// <summary>Compares two lines of the <see cref="Recorder"/>.</summary>

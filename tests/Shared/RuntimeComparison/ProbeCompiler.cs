@@ -1,3 +1,4 @@
+using Basic.Reference.Assemblies;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.Diagnostics;
@@ -11,21 +12,29 @@ internal static class ProbeCompiler
     private const string Usings = "using System; using System.Collections.Frozen; using System.Collections.Generic; "
         + "using System.Collections.Immutable; using System.Globalization; using System.IO; using System.Linq; using System.Text; ";
 
+    private const string RuntimeConfig =
+        """{ "runtimeOptions": { "rollForward": "Major", "framework": { "name": "Microsoft.NETCore.App", "version": "10.0.0" } } }""";
+
     private const int ProbesPerClass = 50;
+
+    // The probes also run on .NET 10, which cannot load this repository's assemblies. So they get the sources that they need.
+    private static readonly SyntaxTree[] Helpers =
+    [
+        .. Directory.GetFiles("tests/Shared/RuntimeComparison/Harness").Append("src/Scuttlegen.Runtime/Basics/Numerics/StableMath.cs")
+            .Select(static file => Parse(File.ReadLines(file))),
+    ];
 
     /// <summary>Writes a program that runs the probes. Those that do not compile are removed from the list.</summary>
     public static void Emit(List<Probe> probes, ulong seed, string path)
     {
-        var harness = typeof(ProbeCompiler).Assembly.Location;
-        foreach (var library in new[] { harness, typeof(Scuttlegen.ReplayContext).Assembly.Location })
-            File.Copy(library, Path.Combine(Path.GetDirectoryName(path)!, Path.GetFileName(library)), overwrite: true);
-        File.Copy(Path.ChangeExtension(harness, "runtimeconfig.json"), Path.ChangeExtension(path, "runtimeconfig.json"), overwrite: true);
-        var empty = BaseLibrary.Compilation.AddReferences(MetadataReference.CreateFromFile(harness))
+        File.WriteAllText(Path.ChangeExtension(path, "runtimeconfig.json"), RuntimeConfig);
+        var empty = BaseLibrary.Compilation.WithReferences(Net100.References.All).AddSyntaxTrees(Helpers)
             .WithOptions(BaseLibrary.Compilation.Options.WithOutputKind(OutputKind.ConsoleApplication));
         while (empty.AddSyntaxTrees(Parse(Lines(probes, seed))).Emit(path) is { Success: false } failed)
         {
             var errors = failed.Diagnostics.Where(static found => found.Severity == DiagnosticSeverity.Error).ToList();
-            if (errors.Find(error => LineOf(error) >= probes.Count) is { } fault) throw new InvalidOperationException(fault.ToString());
+            var fault = errors.Find(error => LineOf(error) >= probes.Count || Helpers.Contains(error.Location.SourceTree));
+            if (fault is not null) throw new InvalidOperationException(fault.ToString());
             foreach (var line in errors.Select(LineOf).Distinct().OrderDescending()) probes.RemoveAt(line);
         }
     }

@@ -1,5 +1,6 @@
 // RuntimeComparison [--seed N] [--only PATTERN] [--reuse] PLATFORM...
-// Calls what the analyzers allow on each platform of eng/run-on.sh, and compares the results with those of .NET 10.
+// Calls what the analyzers allow on each platform of eng/run-on.sh, and compares the results with those of .NET 11.
+// The platform net11 is compared with .NET 10, on which stored logs were written.
 // Fails if a difference gets no warning and is not in exceptions.txt. Start it in the root of the repository.
 // --reuse judges the results of the last run again, after a change of exceptions.txt.
 using System.Diagnostics;
@@ -24,19 +25,19 @@ if (platforms.Count == 0 || probes.Count == 0 || !File.Exists("eng/run-on.sh"))
 
 var folder = Directory.CreateDirectory("artifacts/runtime-comparison").FullName;
 ProbeCompiler.Emit(probes, seed, Path.Combine(folder, "Probes.dll"));
-var expected = await RunAsync("net10");
+var installed = await RunAsync("net11");
 var reached = probes
-    .Where((_, i) => expected[i].Split('\t').Skip(1).Any(static one => !one.Contains(Recorder.Throws, StringComparison.Ordinal)))
+    .Where((_, i) => installed[i].Split('\t').Skip(1).Any(static one => !one.Contains(Recorder.Throws, StringComparison.Ordinal)))
     .Select(static probe => probe.Member).ToHashSet(SymbolEqualityComparer.Default);
 var missed = allowed.FindAll(member => !reached.Contains(member));
 await File.WriteAllLinesAsync(Path.Combine(folder, "not-reached.txt"), missed.Select(static member => member.ToDisplayString()));
 Console.WriteLine($"{allowed.Count - missed.Count} of {allowed.Count} allowed members returned a result. "
-    + $"{probes.Count} probes ran {expected.Sum(static line => line.AsSpan().Count('\t'))} cases.");
+    + $"{probes.Count} probes ran {installed.Sum(static line => line.AsSpan().Count('\t'))} cases.");
 
 var differences = new List<Difference>();
 foreach (var platform in platforms)
 {
-    var actual = await RunAsync(platform);
+    var (expected, actual) = platform == "net11" ? (await RunAsync("net10"), installed) : (installed, await RunAsync(platform));
     differences.AddRange(probes.SelectMany((probe, i) => Difference.Between(probe, platform, expected[i], actual[i])));
 }
 
