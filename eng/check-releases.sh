@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Builds the templates and samples of each release, unchanged, against the packages of this checkout. Runs their tests that need no browser.
-#   eng/check-releases.sh                        all releases in eng/releases.txt
-#   eng/check-releases.sh 0.4.0 0.5.0            only these
+# Builds the templates and samples of the last release, unchanged, against the packages of this checkout. Runs their tests that need no browser.
+#   eng/check-releases.sh                        the last release in eng/releases.txt
 #   eng/check-releases.sh --templates            without the samples
 #   eng/check-releases.sh --packages FOLDER      with packages that were already made of this checkout
 #   eng/check-releases.sh --cache FOLDER         with a NuGet cache that holds no other packages of this version
@@ -9,9 +8,9 @@
 set -euo pipefail
 root="$(cd "$(dirname "$0")/.." && pwd)"
 
-commit_of() { awk -v release="$1" '$1 == release && !/^#/ { print $2 }' "$root/eng/releases.txt"; }
+read -r release commit < <(tail -n 1 "$root/eng/releases.txt")
 
-with_samples=1 feed="" cache="" releases=()
+with_samples=1 feed="" cache=""
 while [ $# -gt 0 ]; do
   if [ "$1" = --templates ]; then
     with_samples=0
@@ -21,32 +20,22 @@ while [ $# -gt 0 ]; do
   elif [[ "$1" == --cache && -n "${2:-}" ]]; then
     cache="$(mkdir -p "$2" && cd "$2" && pwd)"
     shift
-  elif [ -n "$(commit_of "$1")" ]; then
-    releases+=("$1")
   else
-    echo "Usage: eng/check-releases.sh [--templates] [--packages FOLDER] [--cache FOLDER] [releases from eng/releases.txt]" >&2
+    echo "Usage: eng/check-releases.sh [--templates] [--packages FOLDER] [--cache FOLDER]" >&2
     exit 2
   fi
   shift
 done
-if [ "${#releases[@]}" -eq 0 ]; then read -ra releases <<<"$(awk '!/^#/ { printf "%s ", $1 }' "$root/eng/releases.txt")"; fi
 
-# A shallow clone lacks the released commits.
-for release in "${releases[@]}"; do
-  commit="$(commit_of "$release")"
-  if ! git -C "$root" cat-file -e "$commit" 2>/dev/null && ! git -C "$root" fetch --quiet --depth 1 origin "$commit"; then
-    echo "The commit of $release is missing, and cannot be fetched. Run this in a clone of the repository with its whole history." >&2
-    exit 1
-  fi
-done
+# A shallow clone lacks the released commit.
+if ! git -C "$root" cat-file -e "$commit" 2>/dev/null && ! git -C "$root" fetch --quiet --depth 1 origin "$commit"; then
+  echo "The commit of $release is missing, and cannot be fetched. Run this in a clone of the repository with its whole history." >&2
+  exit 1
+fi
 
 work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 export MSBUILDDISABLENODEREUSE=1
-# Released applications target .NET 10. They run on a later version if that is not installed.
-export DOTNET_ROLL_FORWARD=Major
-# Native AOT needs a package for the exact patch of .NET 10. Naming the patch keeps a newer SDK from asking for another.
-export RuntimeFrameworkVersion=10.0.12
 
 if [ -z "$feed" ]; then
   echo "Packing"
@@ -102,20 +91,19 @@ check() {
   fi
 }
 
-# Copies files of a release into a new folder. Leaves out paths that the release does not have.
+# Copies files of the release into a new folder.
 extract() {
-  local commit="$1" folder="$2"
-  shift 2
+  local folder="$1"
+  shift
   mkdir "$folder"
-  git -C "$root" ls-tree --name-only "$commit" -- "$@" | xargs git -C "$root" archive "$commit" LICENSE | tar -x -C "$folder"
+  git -C "$root" archive "$commit" LICENSE "$@" | tar -x -C "$folder"
 }
 
 # Creates an application of each kind, as a user of that release did. Only the version of its packages differs.
 check_templates() {
-  local release="$1" source="$work/$1-templates" definition kind kinds
-  extract "$(commit_of "$release")" "$source" src/Scuttlegen.Templates
+  local source="$work/templates" definition kind kinds
+  extract "$source" src/Scuttlegen.Templates
   definition="$source/src/Scuttlegen.Templates/templates/application/.template.config/template.json"
-  if [ ! -e "$definition" ]; then return; fi
   sed -i.released "s/PACKAGE_VERSION/$version/" "$definition"
   kinds="$(grep -o '"choice": *"[^"]*"' "$definition" | cut -d '"' -f 4)"
   dotnet new install "$source/src/Scuttlegen.Templates/templates" --debug:custom-hive "$source/hive" >/dev/null
@@ -126,8 +114,8 @@ check_templates() {
 }
 
 check_samples() {
-  local folder="$work/$1-samples" projects
-  extract "$(commit_of "$1")" "$folder" samples tests/Shared {,tests/}Directory.Build.props Directory.Packages.props
+  local folder="$work/samples" projects
+  extract "$folder" samples tests/Shared {,tests/}Directory.Build.props Directory.Packages.props
   # The release's own file asks for the SDK of its time.
   cp "$root/global.json" "$folder"
   cp "$root/eng/ReleasedSamples.targets" "$folder/Directory.Build.targets"
@@ -135,13 +123,11 @@ check_samples() {
   projects="$(cd "$folder" && find . -name '*.csproj' \( -path './samples/*' -o -name '*.TestHelpers.csproj' \))"
   # shellcheck disable=SC2086
   echo "<Solution>$(printf '<Project Path="%s" />' $projects)</Solution>" >"$folder/Samples.slnx"
-  check "The sample solution of $1" "$folder"
+  check "The sample solution of $release" "$folder"
 }
 
-for release in "${releases[@]}"; do
-  check_templates "$release"
-  if [ "$with_samples" -eq 1 ]; then check_samples "$release"; fi
-done
+check_templates
+if [ "$with_samples" -eq 1 ]; then check_samples; fi
 
 echo "$working work, ${#broken[@]} are broken"
 [ "${#broken[@]}" -eq 0 ]

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Scuttlegen.Site;
 
 /// <summary>The pages of the repository, with links that fit the site.</summary>
-internal sealed partial class Pages(Repository repository, ApiNames names, Redirects redirects)
+internal sealed partial class Pages(Repository repository, ApiNames names)
 {
     public IEnumerable<(string Path, string Text)> ReadAll() =>
         from page in repository.Find(
@@ -15,7 +15,6 @@ internal sealed partial class Pages(Repository repository, ApiNames names, Redir
             "src/Scuttlegen.Analyzers/README.md",
             "src/Scuttlegen.Templates/README.md",
             "tests/*/README.md")
-        where !redirects.HasMoved(page)
         select (page, Read(page));
 
     /// <summary>

@@ -26,8 +26,7 @@ foreach (var file in Directory.EnumerateFiles(AppContext.BaseDirectory).Where(st
     Copy(file, Path.Combine("assemblies", Path.GetFileName(file)));
 if (Fails("metadata")) return 1;
 
-var redirects = new Redirects(repository.Read(Redirects.ListPath));
-var pages = new Pages(repository, ApiNames.Read(Path.Combine(work, "api", ".manifest")), redirects);
+var pages = new Pages(repository, ApiNames.Read(Path.Combine(work, "api", ".manifest")));
 foreach (var (path, text) in pages.ReadAll()) Write(path, text);
 Write("api/index.md", pages.Read("eng/Site/api.md"));
 foreach (var file in repository.Find("docs/images/*", "docs/*.conf")) Copy(repository.PathOf(file), file);
@@ -35,7 +34,6 @@ Write("toc.yml", TableOfContents.OfSite);
 Write("docs/toc.yml", TableOfContents.OfDocumentation(repository));
 if (Fails("build")) return 1;
 Write("html/index.json", SearchIndex.AddGenericNames(File.ReadAllText(Path.Combine(work, "html", "index.json"))));
-foreach (var (path, text) in redirects.ToHtml()) Write(Path.Combine("html", path), text);
 
 // Language models read the pages as Markdown.
 Write("html/llms.txt", LlmsText.Create(repository));

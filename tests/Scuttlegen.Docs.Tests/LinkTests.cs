@@ -4,38 +4,17 @@ using Xunit;
 
 namespace Scuttlegen.Docs.Tests;
 
-/// <summary>Every link leads somewhere, old addresses too, and the index has every page.</summary>
+/// <summary>Every link leads somewhere, and the index has every page.</summary>
 public sealed partial class LinkTests
 {
     /// <summary>The READMEs of packages link to the repository, because they are shown outside of it.</summary>
     private const string Sources = "https://github.com/scuttlegen/scuttlegen/blob/main/";
 
     private static readonly Dictionary<string, HashSet<string>> Anchors = [];
-    private static readonly Redirects Moved = new(Repository.Read(Redirects.ListPath));
 
-    /// <summary>A page's own anchors only keep old addresses alive, so they would hide a link to a section that has moved.</summary>
     [Fact]
     public void Every_link_into_the_repository_leads_to_a_file_and_a_heading() =>
-        Assert.All(Links(), static link => Assert.True(Exists(link.Target, HeadingsOf)));
-
-    /// <summary>A page that moves gets a redirect. A heading that changes leaves an anchor.</summary>
-    [Fact]
-    public void Old_addresses_still_exist()
-    {
-        var addresses = (from line in Repository.Read("tests/Scuttlegen.Docs.Tests/old-addresses.txt").Split('\n')
-                         where line.Length > 0 && !line.StartsWith('#')
-                         let words = line.Split(' ')
-                         from anchor in words.Skip(1).Select(static anchor => $"#{anchor}").Prepend("")
-                         select $"docs/{words[0]}{anchor}").ToList();
-        Assert.NotEmpty(addresses);
-        Assert.All(addresses.Select(Moved.Follow).Concat(Moved.Targets), static address => Assert.True(Exists(address)));
-    }
-
-    /// <summary>These links lead to the repository, where the site's redirects do not help.</summary>
-    [Fact]
-    public void Links_in_released_packages_need_no_redirect() => Assert.All(
-        Repository.Read("tests/Scuttlegen.Docs.Tests/released-links.txt").Split('\n').Where(static line => line is [not '#', ..]),
-        static address => Assert.True(Exists(address)));
+        Assert.All(Links(), static link => Assert.True(Exists(link.Target)));
 
     [Fact]
     public void The_index_has_every_page_once()
@@ -44,7 +23,6 @@ public sealed partial class LinkTests
             .Select(static page => page.Link)
             .Where(static link => !link.StartsWith("../", StringComparison.Ordinal));
         var pages = Repository.Find("docs", "*.md")
-            .Where(static page => !Moved.HasMoved(page))
             .Select(static page => page["docs/".Length..])
             .Where(static page => page != "README.md" && !page.StartsWith("rules/SCUT", StringComparison.Ordinal));
         Assert.Equal(pages.Order(StringComparer.Ordinal), listed.Order(StringComparer.Ordinal));
@@ -70,17 +48,12 @@ public sealed partial class LinkTests
         return Path.GetRelativePath(Repository.PathOf(""), path).Replace('\\', '/');
     }
 
-    private static bool Exists(string target) => Exists(target, static page => HeadingsOf(page).Concat(OwnAnchorsOf(page)));
-
-    private static bool Exists(string target, Func<string, IEnumerable<string>> anchorsOf)
+    private static bool Exists(string target)
     {
         var parts = target.Split('#', 2);
         if (!Path.Exists(Repository.PathOf(parts[0]))) return false;
-        return parts.Length == 1 || !parts[0].EndsWith(".md", StringComparison.Ordinal) || anchorsOf(parts[0]).Contains(parts[1]);
+        return parts.Length == 1 || !parts[0].EndsWith(".md", StringComparison.Ordinal) || HeadingsOf(parts[0]).Contains(parts[1]);
     }
-
-    private static IEnumerable<string> OwnAnchorsOf(string page) =>
-        OwnAnchor().Matches(WithoutCode(Repository.Read(page))).Select(static anchor => anchor.Groups[1].Value);
 
     /// <summary>The anchors that GitHub gives to headings.</summary>
     private static HashSet<string> HeadingsOf(string page)
@@ -102,9 +75,6 @@ public sealed partial class LinkTests
 
     [GeneratedRegex(@"\]\(([^()\s]+)\)")]
     private static partial Regex Link();
-
-    [GeneratedRegex("<a id=\"([^\"]+)\">")]
-    private static partial Regex OwnAnchor();
 
     [GeneratedRegex("^#+ (.+)$", RegexOptions.Multiline)]
     private static partial Regex Heading();

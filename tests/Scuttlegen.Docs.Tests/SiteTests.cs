@@ -36,11 +36,8 @@ public sealed class SiteTests : IDisposable
         Assert.Contains("- [Your first application](docs/tutorials/first-application.md): from an", index, StringComparison.Ordinal);
         Assert.True(File.Exists(Path.Combine(_folder, "html", "docs/tutorials/first-application.md")));
 
-        var moved = await File.ReadAllTextAsync(Path.Combine(_folder, "html/docs/security.html"), TestContext.Current.CancellationToken);
-        Assert.Contains("\"#quotas\":\"how-to/protect.html#quotas\"", moved, StringComparison.Ordinal);
         var search = await File.ReadAllTextAsync(Path.Combine(_folder, "html", "index.json"), TestContext.Current.CancellationToken);
         Assert.Contains("docs/reference/sqlite.html", search, StringComparison.Ordinal);
-        Assert.DoesNotContain("docs/sqlite.html", search, StringComparison.Ordinal);
         Assert.Contains("ORSet", JsonNode.Parse(search)!["api/Scuttlegen.Crdt.ORSet-1.html"]!["keywords"]!.ToString().Split(' '));
     }
 

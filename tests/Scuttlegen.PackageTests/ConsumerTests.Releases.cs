@@ -68,12 +68,4 @@ public sealed partial class ConsumerTests
         Assert.Contains(package, finding, StringComparison.Ordinal);
         Assert.False(consumers.IsBuilt(consumer));
     }
-
-    [Fact]
-    public void A_component_of_another_project_hides_that_of_the_library_and_no_other()
-    {
-        var finding = Assert.Single(consumers.Diagnostics("OwnComponents"));
-        Assert.True(consumers.IsBuilt("OwnComponents"), consumers.Output);
-        Assert.Contains("warning ScuttlegenComponents: OwnComponents is compiled without WithRoom of", finding, StringComparison.Ordinal);
-    }
 }

@@ -54,18 +54,12 @@ public sealed class PackageContentTests(Packages packages)
         "buildMultiTargeting/Scuttlegen.Runtime.targets",
         "buildTransitive/Scuttlegen.Runtime.targets",
         "buildTransitive/net11.0/Scuttlegen.Analysis.targets",
-        "buildTransitive/net11.0/Scuttlegen.Level06.globalconfig",
-        "buildTransitive/net11.0/Scuttlegen.Level07.globalconfig",
-        "buildTransitive/net11.0/Scuttlegen.Level09.globalconfig",
         "buildTransitive/net11.0/Scuttlegen.Relaxed.globalconfig",
         "buildTransitive/net11.0/Scuttlegen.Runtime.targets",
         "buildTransitive/net11.0/Scuttlegen.Strict.globalconfig",
         "buildTransitive/net11.0/Scuttlegen.Versions.targets",
         "buildTransitive/net11.0/ShipWireContract.cs",
     ];
-
-    private static readonly string[] BlazorBuild =
-        ["buildTransitive/net11.0/Scuttlegen.Blazor.targets", "buildTransitive/net11.0/Scuttlegen.Blazor.Tasks.dll"];
 
     [Fact]
     public void These_packages_and_no_others() => Assert.Equal(
@@ -107,9 +101,6 @@ public sealed class PackageContentTests(Packages packages)
                 "analyzers/dotnet/cs/Scuttlegen.CodeFixes.dll",
                 "build/Scuttlegen.Analysis.targets",
                 "build/Scuttlegen.Analyzers.targets",
-                "build/Scuttlegen.Level06.globalconfig",
-                "build/Scuttlegen.Level07.globalconfig",
-                "build/Scuttlegen.Level09.globalconfig",
                 "build/Scuttlegen.Relaxed.globalconfig",
                 "build/Scuttlegen.Strict.globalconfig",
                 "icon.png",
@@ -147,7 +138,6 @@ public sealed class PackageContentTests(Packages packages)
     {
         string[] expected = ["README.md", "icon.png", $"{package}.nuspec", $"lib/net11.0/{package}.dll", $"lib/net11.0/{package}.xml"];
         if (package == "Scuttlegen.Runtime") expected = [.. expected, .. Roslyn, .. Build];
-        if (package == "Scuttlegen.Blazor") expected = [.. expected, .. BlazorBuild];
         if (package == "Scuttlegen.Browser") expected = [.. expected, .. BrowserAssets, .. PropsOfAssets()];
         if (package == "Scuttlegen.Editors") expected = [.. expected, .. EditorAssets, .. PropsOfAssets()];
         Assert.Equal(expected.Order(StringComparer.Ordinal), packages.Files(package));
@@ -164,15 +154,15 @@ public sealed class PackageContentTests(Packages packages)
 
     [Theory]
     [InlineData("Scuttlegen", "Scuttlegen.Crdt", "Scuttlegen.Ed25519", "Scuttlegen.Nats", "Scuttlegen.Sqlite")]
-    [InlineData("Scuttlegen.Runtime", "Microsoft.Extensions.DependencyInjection.Abstractions", "Microsoft.Extensions.Hosting.Abstractions", "Microsoft.Extensions.Logging.Abstractions")]
+    [InlineData("Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Crdt", "Scuttlegen.Runtime", "System.IO.Hashing")]
     [InlineData("Scuttlegen.Ed25519", "NSec.Cryptography", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Encryption", "NSec.Cryptography", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Inspector", "Scuttlegen.Runtime")]
-    [InlineData("Scuttlegen.Nats", "Microsoft.Extensions.Logging.Abstractions", "NATS.Client.Core", "NATS.Client.JetStream", "Scuttlegen.Runtime")]
+    [InlineData("Scuttlegen.Nats", "NATS.Client.Core", "NATS.Client.JetStream", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.S3", "AWSSDK.S3", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.Sqlite", "Microsoft.Data.Sqlite", "Scuttlegen.Runtime")]
-    [InlineData("Scuttlegen.Streams", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Runtime")]
+    [InlineData("Scuttlegen.Streams", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.AspNetCore", "OpenTelemetry.Api.ProviderBuilderExtensions", "Scuttlegen.Inspector", "Scuttlegen.Streams")]
     [InlineData("Scuttlegen.EntityFrameworkCore", "Microsoft.EntityFrameworkCore.Relational", "Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.Orleans", "Microsoft.Orleans.Runtime", "Scuttlegen.Postgres")]
@@ -184,7 +174,7 @@ public sealed class PackageContentTests(Packages packages)
         "Microsoft.AspNetCore.Components.Web",
         "Scuttlegen.Runtime",
         "Scuttlegen.Streams")]
-    [InlineData("Scuttlegen.Browser", "Microsoft.Extensions.Logging.Abstractions", "Scuttlegen.Inspector", "Scuttlegen.Runtime", "Scuttlegen.Streams")]
+    [InlineData("Scuttlegen.Browser", "Scuttlegen.Inspector", "Scuttlegen.Runtime", "Scuttlegen.Streams")]
     [InlineData("Scuttlegen.Editors", "Microsoft.AspNetCore.Components.Web", "Scuttlegen.Crdt")]
     [InlineData("Scuttlegen.Testing", "CsCheck", "Scuttlegen.Crdt")]
     public void A_package_depends_on_genuine_packages_alone(string package, params string[] dependencies)

@@ -11,18 +11,6 @@ public sealed class RootNamespaceTests
         PackageSource.PublicTypes.Where(static type => type.ContainingNamespace.ToDisplayString() == "Scuttlegen");
 
     [Fact]
-    public void The_root_namespace_does_not_grow()
-    {
-        var released = Repository.Find("src", "PublicAPI.Shipped.txt").SelectMany(static file => Repository.Read(file).Split('\n'));
-        var added = RootTypes
-            .Select(static type => type.ToDisplayString())
-            .Except(released)
-            .Where(static name => !name.EndsWith("StoreOptionsExtensions", StringComparison.Ordinal))
-            .ToList();
-        Assert.True(added.Count == 0, $"Move these types to the namespaces of their features: {string.Join(", ", added)}");
-    }
-
-    [Fact]
     public void Editors_offer_only_those_types_of_ports_that_applications_name()
     {
         var offered = RootTypes

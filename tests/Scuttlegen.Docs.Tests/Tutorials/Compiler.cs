@@ -9,9 +9,11 @@ using Xunit;
 
 namespace Scuttlegen.Docs.Tests.Tutorials;
 
-/// <summary>Compiles a program as <c>dotnet run</c> does in a new console project with the packages and the check level.</summary>
+/// <summary>Compiles a program as <c>dotnet run</c> does in a new console project with the packages.</summary>
 internal static class Compiler
 {
+    private const string PackageUsings = "global using Scuttlegen.Extensions;";
+
     public static readonly ImmutableArray<DiagnosticAnalyzer> Analyzers =
     [
         .. new[] { typeof(GossipAnalyzer).Assembly, typeof(EffectAnalyzer).Assembly }
@@ -27,8 +29,8 @@ internal static class Compiler
     public static async Task<(Assembly Program, ImmutableArray<string> Findings)> CompileAsync(
         IEnumerable<KeyValuePair<string, string>> files, bool runAnalyzers, CancellationToken cancellationToken)
     {
-        var (program, generated) = Generate(files, cancellationToken, NewestLevel.Provider);
-        var analysis = program.WithAnalyzers(Analyzers, new AnalyzerOptions([], NewestLevel.Provider));
+        var (program, generated) = Generate(files, cancellationToken);
+        var analysis = program.WithAnalyzers(Analyzers);
         var analyzed = runAnalyzers ? await analysis.GetAnalyzerDiagnosticsAsync(cancellationToken) : [];
 
         using var image = new MemoryStream();
@@ -44,17 +46,17 @@ internal static class Compiler
 
     /// <returns>The files, one with the implicit usings, and then the generated ones; and what the generator reports.</returns>
     public static (Compilation Program, ImmutableArray<Diagnostic> Findings) Generate(
-        IEnumerable<KeyValuePair<string, string>> files, CancellationToken cancellationToken, AnalyzerConfigOptionsProvider? project = null)
+        IEnumerable<KeyValuePair<string, string>> files, CancellationToken cancellationToken)
     {
         var options = new CSharpParseOptions(LanguageVersion.Latest).WithFeatures([new("FileBasedProgram", "true")]);
         var compilation = CSharpCompilation.Create(
             "Program",
-            files.Append(KeyValuePair.Create("ImplicitUsings.cs", Platform.ImplicitUsings + NewestLevel.Usings))
+            files.Append(KeyValuePair.Create("ImplicitUsings.cs", Platform.ImplicitUsings + PackageUsings))
                 .Select(file => CSharpSyntaxTree.ParseText(file.Value, options, file.Key, System.Text.Encoding.UTF8, cancellationToken)),
             Platform.References,
             new CSharpCompilationOptions(OutputKind.ConsoleApplication, nullableContextOptions: NullableContextOptions.Enable)
                 .WithSpecificDiagnosticOptions([new("CS1701", ReportDiagnostic.Suppress), new("CS1702", ReportDiagnostic.Suppress)]));
-        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: options, optionsProvider: project)
+        CSharpGeneratorDriver.Create([new GossipGenerator().AsSourceGenerator()], parseOptions: options)
             .RunGeneratorsAndUpdateCompilation(compilation, out var program, out var generated, cancellationToken);
         return (program, generated);
     }

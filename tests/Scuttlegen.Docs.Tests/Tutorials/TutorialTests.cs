@@ -56,11 +56,6 @@ public sealed class TutorialTests : IDisposable
     }
 
     [Fact]
-    public void Each_tutorial_sets_the_check_level_or_begins_with_a_template() => Assert.All(
-        Repository.Find("docs/tutorials", "*.md"),
-        static page => Assert.Matches($"<ScuttlegenCheckLevel>{NewestLevel.Number}<|\ndotnet new scuttlegen ", Repository.Read(page)));
-
-    [Fact]
     public async Task The_readme_counts_the_votes_of_peers_that_meet_come_later_or_are_offline()
     {
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);

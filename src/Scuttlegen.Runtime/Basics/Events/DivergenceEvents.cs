@@ -30,7 +30,7 @@ public sealed record DivergenceTraced(
     /// </summary>
     public bool IsReproducible { get; init; } = true;
 
-    /// <summary>This peer's version of .NET and its platform, such as <c>.NET 10.0.12 on linux-x64</c>.</summary>
+    /// <summary>This peer's version of .NET and its platform, such as <c>.NET 11.0.0 on linux-x64</c>.</summary>
     public string? RuntimeHere { get; init; }
 
     /// <summary>The other peer's version of .NET and its platform.</summary>
