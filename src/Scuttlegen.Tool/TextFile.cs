@@ -27,7 +27,9 @@ internal static class TextFile
         for (var number = 1; Explain(path, what, reader.ReadLine) is { } line; number++)
         {
             if (number % 1024 == 0 && file.CanSeek) report?.Invoke((double)file.Position / file.Length);
-            if (line.Trim() is { Length: > 0 } trimmed) yield return (number, trimmed);
+
+            // A byte order mark stays in the text if files were joined.
+            if (line.TrimStart('\ufeff').Trim() is { Length: > 0 } trimmed) yield return (number, trimmed);
         }
     }
 

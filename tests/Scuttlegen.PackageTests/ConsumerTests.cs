@@ -91,6 +91,20 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
     }
 
     [Fact, Slow]
+    public async Task A_contract_in_another_code_page_is_not_rewritten()
+    {
+        var path = Path.Combine(consumers.FolderOf("OnlyCrdt"), "WireContract.Shipped.txt");
+        var content = System.Text.Encoding.Latin1.GetBytes("# wire contract 3\n# For the café\n");
+        await File.WriteAllBytesAsync(path, content, TestContext.Current.CancellationToken);
+
+        var shipping = await consumers.BuildAsync("OnlyCrdt", "-t:ShipWireContract");
+
+        Assert.Contains("Save it as UTF-8", shipping.Output, StringComparison.Ordinal);
+        Assert.Equal(content, await File.ReadAllBytesAsync(path, TestContext.Current.CancellationToken));
+        File.Delete(path);
+    }
+
+    [Fact, Slow]
     public async Task A_project_of_several_frameworks_ships_its_first_contract_and_then_has_nothing_to_ship()
     {
         Assert.Empty(consumers.Diagnostics("Spaced Out"));

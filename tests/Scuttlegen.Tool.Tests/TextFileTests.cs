@@ -20,7 +20,7 @@ public sealed class TextFileTests : IDisposable
     public void Lines_and_their_numbers_are_the_same_in_each_encoding()
     {
         var longLine = string.Concat(Enumerable.Repeat("ü😀", 3000));
-        var text = $"a\r\n\r\n \tb c\u00a0\rd\n\n{longLine}\r\ne\r";
+        var text = $"a\r\n\r\n \tb c\u00a0\r\ufeffd\n\n{longLine}\r\ne\r";
         Assert.All(Encodings, encoding => Assert.Equal(
             [(1, "a"), (3, "b c"), (4, "d"), (6, longLine), (7, "e")],
             TextFile.ReadLines(_place.Write("lines.txt", text, encoding), "The input")));

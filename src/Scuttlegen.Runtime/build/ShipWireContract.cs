@@ -47,6 +47,9 @@ public class ShipWireContract : Task
     // If the generator cannot read a contract file, its listing holds this line instead of the project's contract.
     private const string Unreadable = "*UNREADABLE*";
 
+    // The files are written anew, which would replace the letters of another code page.
+    private static readonly Encoding StrictUtf8 = new UTF8Encoding(true, true);
+
     /// <summary>The path of WireContract.Shipped.txt. The file need not exist.</summary>
     [Required]
     public string Shipped { get; set; }
@@ -63,6 +66,11 @@ public class ShipWireContract : Task
         try
         {
             return Ship();
+        }
+        catch (DecoderFallbackException)
+        {
+            Log.LogError("Nothing was shipped, because a file of the wire contract is in another code page. Save it as UTF-8.");
+            return false;
         }
         catch (Exception e) when (e is IOException || e is UnauthorizedAccessException)
         {
@@ -165,7 +173,7 @@ public class ShipWireContract : Task
     {
         var contract = new Contract();
         var keys = new HashSet<string>(StringComparer.Ordinal);
-        var lines = File.Exists(path) ? File.ReadAllLines(path) : new string[0];
+        var lines = File.Exists(path) ? File.ReadAllLines(path, StrictUtf8) : new string[0];
         var hasHeader = false;
         for (var i = 0; i < lines.Length; i++)
         {
