@@ -33,29 +33,12 @@ public sealed partial class ConsumerTests
     }
 
     [Fact]
-    public void A_warning_that_is_newer_than_the_check_level_fails_no_build()
+    public async Task A_result_that_differs_between_runtimes_is_an_error_also_in_the_build_before_a_run()
     {
-        Assert.Contains(": warning SCUT1020: ", Assert.Single(consumers.Diagnostics("NewWarning")), StringComparison.Ordinal);
-        Assert.True(consumers.IsBuilt("NewWarning"), consumers.Output);
-    }
+        Assert.Contains(": error SCUT1020: ", Assert.Single(consumers.Diagnostics("Rounding")), StringComparison.Ordinal);
 
-    [Theory]
-    [InlineData("-p:WarningsAsErrors=SCUT1020")]
-    [InlineData("-p:ScuttlegenCheckLevel=0.8")]
-    [InlineData("-p:ScuttlegenCheckLevel=0.7;IsImplicitlyTriggeredBuild=true;TreatWarningsAsErrors=false")]
-    public async Task A_project_can_make_an_error_of_a_new_warning(string property)
-    {
-        var build = await consumers.CompileAgainAsync("NewWarning", property, "-p:MSBuildTreatWarningsAsErrors=false");
+        var build = await consumers.CompileAgainAsync("Rounding", "-p:IsImplicitlyTriggeredBuild=true");
         Assert.Contains(": error SCUT1020: ", build.Output, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("", "error")]
-    [InlineData("SCUT1020", "warning")]
-    public async Task A_configuration_file_can_make_an_error_of_a_new_warning(string ownExemption, string severity)
-    {
-        var build = await consumers.CompileAgainAsync("NewWarning", "-p:HasErrorConfig=true", $"-p:WarningsNotAsErrors={ownExemption}");
-        Assert.Contains($": {severity} SCUT1020: ", build.Output, StringComparison.Ordinal);
     }
 
     [Theory]

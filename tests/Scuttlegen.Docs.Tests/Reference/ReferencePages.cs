@@ -158,7 +158,7 @@ public sealed partial class ReferencePages
             """);
         foreach (var (title, names) in EventGroups)
         {
-            page.Section(title, title == "Log compaction" ? "<a id=\"cuts-of-the-log\"></a>The API calls a compaction a `Cut`." : null);
+            page.Section(title, title == "Log compaction" ? "The API calls a compaction a `Cut`." : null);
             page.Table(["event", "log level and id", "what has happened", "what it carries"], from name in names select new[]
             {
                 $"`{name}`",

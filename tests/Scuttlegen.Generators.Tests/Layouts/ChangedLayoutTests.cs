@@ -3,7 +3,7 @@ using Scuttlegen.Tests;
 
 namespace Scuttlegen.Generators.Tests.Layouts;
 
-/// <summary>Which changes of an action keep a store at the check level 0.7 from opening.</summary>
+/// <summary>Which changes of an action keep a store from opening.</summary>
 public sealed class ChangedLayoutTests
 {
     private const string Line = "public sealed record Line(int A, int B);";

@@ -11,7 +11,6 @@ public sealed record Scale(decimal Kilos)
 [GossipStore(typeof(Scale))]
 public sealed partial class ScaleStore
 {
-    // 0.5.0 compiled this without a warning.
     [Reducer]
     public static Scale Weigh(Scale state, Weighed action) => new((decimal)action.Kilos);
 }
