@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 
 namespace Scuttlegen.Crdt;
 
@@ -44,7 +43,7 @@ internal static class ReadableJson
                 writer.WriteBase64StringValue(bytes.AsSpan());
                 break;
             default:
-                JsonSerializer.Serialize(writer, value, (JsonTypeInfo<T>)options.GetTypeInfo(typeof(T)));
+                JsonSerializer.Serialize(writer, value, options.GetTypeInfo<T>());
                 break;
         }
     }

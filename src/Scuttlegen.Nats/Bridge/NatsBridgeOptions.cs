@@ -111,7 +111,7 @@ public sealed record NatsBridgeOptions<TState>
             ? throw new ArgumentException($"The name '{name}' contains a dot, or is used twice.", nameof(name))
             : all.Add(name, item);
 
-    private static JsonTypeInfo<T> FindType<T>(JsonSerializerOptions options) => options.TryGetTypeInfo(typeof(T), out var found)
-        ? (JsonTypeInfo<T>)found
+    private static JsonTypeInfo<T> FindType<T>(JsonSerializerOptions options) => options.TryGetTypeInfo<T>(out var found)
+        ? found
         : throw new ArgumentException($"The bridge's JSON context lacks the type {typeof(T)}. Add a [JsonSerializable] for it.");
 }

@@ -36,7 +36,7 @@ internal static class RequestScalars
     /// <summary>Whether a <see cref="DateTimeOffset"/> would get the offset of this machine.</summary>
     public static bool LacksOffset(string text, JsonTypeInfo type)
     {
-        if (!HasBuiltInConverter(type) || !HasBuiltInConverter(type.Options.GetTypeInfo(typeof(DateTimeOffset)))) return false;
+        if (!HasBuiltInConverter(type) || !HasBuiltInConverter(type.Options.GetTypeInfo<DateTimeOffset>())) return false;
         var quoted = JsonElement.Parse(JsonValue.Create(text).ToJsonString());
         return quoted.TryGetDateTime(out var time) && time.Kind == DateTimeKind.Unspecified;
     }

@@ -79,7 +79,7 @@ internal sealed record ServeOptions
     public static ServeOptions Read(string path)
     {
         var text = Encoding.UTF8.GetBytes(TextFile.ReadAll(path, "The configuration file", TextFile.LargeFile));
-        new ConfigurationCheck(path, text).Run(Json.GetTypeInfo(typeof(ServeOptions)));
+        new ConfigurationCheck(path, text).Run(Json.GetTypeInfo<ServeOptions>());
         return JsonSerializer.Deserialize<ServeOptions>(text, Json)!.RelativeTo(Path.GetDirectoryName(Path.GetFullPath(path))!);
     }
 

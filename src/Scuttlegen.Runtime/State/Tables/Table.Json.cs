@@ -13,10 +13,10 @@ public sealed partial class Table<TKey, TRow> : IHasJsonConverter
         public override Table<TKey, TRow> Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
         {
             if (reader.TokenType != JsonTokenType.StartArray) throw new JsonException($"A table is an array, not {reader.TokenType}.");
-            var type = options.GetTypeInfo(typeof(TRow));
+            var type = options.GetTypeInfo<TRow>();
             var rows = new List<TRow>();
             while (reader.Read() && reader.TokenType != JsonTokenType.EndArray)
-                rows.Add((TRow?)JsonSerializer.Deserialize(ref reader, type) ?? throw new JsonException("A row of a table is null."));
+                rows.Add(JsonSerializer.Deserialize(ref reader, type) ?? throw new JsonException("A row of a table is null."));
             try
             {
                 return [.. rows];
@@ -29,7 +29,7 @@ public sealed partial class Table<TKey, TRow> : IHasJsonConverter
 
         public override void Write(Utf8JsonWriter writer, Table<TKey, TRow> value, JsonSerializerOptions options)
         {
-            var type = options.GetTypeInfo(typeof(TRow));
+            var type = options.GetTypeInfo<TRow>();
             writer.WriteStartArray();
             foreach (var row in value) JsonSerializer.Serialize(writer, row, type);
             writer.WriteEndArray();

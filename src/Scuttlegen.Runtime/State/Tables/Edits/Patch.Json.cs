@@ -50,7 +50,7 @@ public sealed partial class Patch<TRow> : IHasJsonConverter
         // A property with [JsonIgnore] has no getter.
         private List<Property> PropertiesIn(JsonSerializerOptions options) => _properties ??=
         [
-            .. from json in options.GetTypeInfo(typeof(TRow)).Properties
+            .. from json in options.GetTypeInfo<TRow>().Properties
                let member = (json.AttributeProvider as MemberInfo)?.Name ?? json.Name
                where json.Get is not null && Members.Exists(known => known.IsEditable && known.Name == member)
                select new Property(member, json, TypeOf(json)),
@@ -60,7 +60,7 @@ public sealed partial class Patch<TRow> : IHasJsonConverter
         {
             var options = OptionsOf(json);
             var shared = options.GetTypeInfo(json.PropertyType);
-            var numbers = json.NumberHandling ?? json.Options.GetTypeInfo(typeof(TRow)).NumberHandling;
+            var numbers = json.NumberHandling ?? json.Options.GetTypeInfo<TRow>().NumberHandling;
             if (numbers is null || shared.Kind == JsonTypeInfoKind.Object) return shared;
 
             // The resolver returns a new description, which can still be changed.
