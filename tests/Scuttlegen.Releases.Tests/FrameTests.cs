@@ -69,7 +69,8 @@ public sealed class FrameTests
                 pulls++;
             }
 
-            foreach (var batch in type == MessageType.Live ? LiveMessage.Read(ref reader).SelectMany(static section => section.Batches) : [])
+            if (type != MessageType.Live) continue;
+            foreach (var batch in LiveMessage.Read(ref reader).SelectMany(static section => section.Batches))
             {
                 var writer = new CborWriter(new byte[batch.HeaderBytes.Length + 16]);
                 batch.Header.Write(ref writer);

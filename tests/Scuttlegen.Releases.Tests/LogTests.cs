@@ -9,6 +9,9 @@ public sealed class LogTests : IDisposable
 
     public static TheoryData<string, string> Logs => Release.With(ReleaseFiles.Logs.Select(static log => (log.Name, log.FileName)));
 
+    public static TheoryData<string> WrittenLogs =>
+        [.. ReleaseFiles.Logs.Where(static log => log.WriteAsync is not null).Select(static log => log.Name)];
+
     public static TheoryData<string> Versions => [.. Release.Versions];
 
     public void Dispose() => _folder.Delete(recursive: true);
@@ -31,6 +34,16 @@ public sealed class LogTests : IDisposable
     }
 
     /// <summary>The next release writes these logs again, so this version must still fill them.</summary>
+    [Theory, Slow]
+    [MemberData(nameof(WrittenLogs))]
+    public async Task This_version_writes_a_log_that_opens(string name)
+    {
+        var log = ReleaseFiles.Logs.Single(log => log.Name == name);
+        var path = Path.Combine(_folder.FullName, log.FileName);
+        await log.WriteAsync!(path);
+        Assert.NotEmpty(await log.DescribeAsync(path));
+    }
+
     [Theory]
     [InlineData("confirmed-server", 0, 0)]
     [InlineData("confirmed-device", 1, 2)]
@@ -38,7 +51,7 @@ public sealed class LogTests : IDisposable
     {
         var log = ReleaseFiles.Logs.Single(log => log.Name == name);
         var (path, copy) = (Path.Combine(_folder.FullName, log.FileName), Path.Combine(_folder.FullName, "copy.sqlite"));
-        await log.WriteAsync(path);
+        await log.WriteAsync!(path);
         var lines = await log.DescribeAsync(path);
         Assert.Contains("confirmed jobs Paint, Sand, In the first term, Covered", lines);
         Assert.Contains("confirmed 3", lines);
@@ -55,7 +68,7 @@ public sealed class LogTests : IDisposable
     public async Task The_log_with_conditional_patches_holds_accepted_rejected_and_pending_ones()
     {
         var path = Path.Combine(_folder.FullName, ConditionalLog.Log.FileName);
-        await ConditionalLog.Log.WriteAsync(path);
+        await ConditionalLog.Log.WriteAsync!(path);
         var lines = await ConditionalLog.Log.DescribeAsync(path);
         Assert.Equal((6, 2, 2), (Count("patch "), Count("kept "), Count("pending ")));
 

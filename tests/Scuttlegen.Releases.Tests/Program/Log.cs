@@ -5,9 +5,9 @@ namespace ReleaseProgram;
 
 /// <summary>A log in SQLite that a release writes, and that all later ones must open as it was.</summary>
 /// <param name="Name">Names the log's files.</param>
-/// <param name="WriteAsync">Writes the log to a path.</param>
+/// <param name="WriteAsync">Writes the log to a path; <see langword="null"/> if this version refuses to write such updates.</param>
 /// <param name="DescribeAsync">Opens the log at a path and says what it holds.</param>
-public sealed record Log(string Name, Func<string, Task> WriteAsync, Func<string, Task<IReadOnlyList<string>>> DescribeAsync)
+public sealed record Log(string Name, Func<string, Task>? WriteAsync, Func<string, Task<IReadOnlyList<string>>> DescribeAsync)
 {
     public string FileName => Name + ".sqlite";
 

@@ -4,7 +4,7 @@ namespace ReleaseProgram;
 
 /// <summary>
 /// Two peers sign nothing and are cut off from each other for a while. So there are late updates, and a guard whose verdict they change.
-/// There are also a reducer that throws, and an action of a newer version.
+/// There is also an action of a newer version. The frozen logs have one more update, whose reducer throws.
 /// </summary>
 public static class PlainLog
 {
@@ -32,23 +32,22 @@ public static class PlainLog
         ben.Dispatch(board => new TagRemoved(board.Tags.Observe("garden")));
         ben.Dispatch(new VotesCast(3));
         ben.Dispatch(new VotesCast(-5));
-        ben.Dispatch(new Failed("On purpose."));
         ben.Dispatch(board => new NotesEdited(board.Notes.PrepareInsert(0, "Two brushes! ")));
         ben.Dispatch(new DocumentChanged("Plan", "spring"));
         transport.Reconnect();
-        await MeetAsync(ann, ben, 14);
+        await MeetAsync(ann, ben, 13);
 
         await using (var newer = await NewerBoardStore.OpenAsync(o => Options(o, clock).UseTransport(network.Connect())))
         {
             clock.Advance();
             await newer.DispatchAsync(new Sketched("A tree"));
-            await MeetAsync(ann, ben, 15);
+            await MeetAsync(ann, ben, 14);
         }
 
         ann.Dispatch(new Selected("nothing of this is stored"));
         ann.Dispatch(new CardAdded("Last card"));
         await ann.FlushAsync();
-        await MeetAsync(ann, ben, 16);
+        await MeetAsync(ann, ben, 15);
     }
 
     /// <summary>Waits until both hold so many updates, but for local ones, and the same state.</summary>

@@ -87,6 +87,7 @@ public static class ReleaseFiles
         await WriteLinesAsync(CutConversation.FileName, await CutConversation.RecordAsync());
         foreach (var log in Logs)
         {
+            if (log.WriteAsync is null) continue;
             var path = Path.Combine(folder, log.FileName);
             await log.WriteAsync(path);
             await WriteLinesAsync(log.TextName, await log.DescribeAsync(path));
