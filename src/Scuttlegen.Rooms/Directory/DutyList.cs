@@ -51,7 +51,7 @@ internal sealed class DutyList(Database database)
     public Task NoteClosedAsync(ListedRoom room, DateTimeOffset? alarm, long checksum, long? decidedEnd) =>
         StoreAsync(room, room.Epoch, alarm?.ToUnixTimeMilliseconds() ?? Never, checksum, decidedEnd ?? 0);
 
-    private Task StoreAsync(ListedRoom room, long epoch, long alarm, long checksum, long end) => database.ExecuteAsync(
+    private Task<int> StoreAsync(ListedRoom room, long epoch, long alarm, long checksum, long end) => database.ExecuteAsync(
         """
         INSERT INTO duty SELECT name, @2, @3, @4, @5 FROM room WHERE name = @0 AND epoch = @1
         ON CONFLICT (room) DO UPDATE SET epoch = @2, alarm = @3, checksum = @4, decided_end = @5
