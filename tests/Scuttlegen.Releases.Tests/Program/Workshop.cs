@@ -91,6 +91,7 @@ public static class WorkshopRules
     public static Workshop Set(Workshop state, CatalogueSet action) => state with { Catalogue = action.Catalogue };
 }
 
+#pragma warning disable SCUT4017 // The frozen logs of this store were written without the order of the clock.
 [GossipStore(typeof(Workshop), Name = "workshop", Version = 2, StateVersion = 2)]
 public sealed partial class WorkshopStore
 {
@@ -98,3 +99,4 @@ public sealed partial class WorkshopStore
     private static Workshop Migrate(WorkshopV1 old) =>
         new(old.Access, [.. old.Titles.Select(job => new Job(job.Key, job.Value, Urgency.Minor))], [], ReplicatedText.Empty, null);
 }
+#pragma warning restore SCUT4017
