@@ -14,6 +14,10 @@ namespace Scuttlegen.Blazor;
 public sealed class LiveRows<TState, TRow> : LiveComponent<TState>
     where TRow : class, IRow<TRow>
 {
+    // Virtualize would take an edited row for one that was inserted above the window, and scroll.
+    private static readonly EqualityComparer<TRow> ByKey =
+        EqualityComparer<TRow>.Create(static (one, other) => Equals(TableCode.KeyOf(one!), TableCode.KeyOf(other!)));
+
     private RowRange<TRow> _shown = null!;
     private Virtualize<TRow>? _window;
 
@@ -65,7 +69,8 @@ public sealed class LiveRows<TState, TRow> : LiveComponent<TState>
         builder.AddComponentParameter(6, nameof(Virtualize<>.ItemContent), new RenderFragment<TRow>(row => inner => AddRow(inner, row)));
         builder.AddComponentParameter(7, nameof(Virtualize<>.ItemSize), size);
         builder.AddComponentParameter(8, nameof(Virtualize<>.SpacerElement), SpacerElement);
-        builder.AddComponentReferenceCapture(9, window => _window = (Virtualize<TRow>)window);
+        builder.AddComponentParameter(9, nameof(Virtualize<>.ItemComparer), ByKey);
+        builder.AddComponentReferenceCapture(10, window => _window = (Virtualize<TRow>)window);
         builder.CloseComponent();
     }
 

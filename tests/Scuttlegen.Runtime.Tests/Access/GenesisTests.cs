@@ -91,7 +91,7 @@ public sealed class GenesisTests
         foreach (var other in others)
             Assert.False(Genesis.TryParse(other, out _));
         Assert.Equal(text, Genesis.Parse($" {text.Insert(72, "\r\n  ")}\n").ToString());
-        var thrown = Assert.Throws<FormatException>(() => Genesis.Parse(text[..^1]));
+        var thrown = Assert.Throws<FormatException>(() => Genesis.Parse(text.AsSpan(..^1)));
         Assert.Contains("scuttlegen:", thrown.Message, StringComparison.Ordinal);
     }
 
