@@ -3,8 +3,7 @@ using System.Text;
 namespace Scuttlegen.Sqlite;
 
 /// <summary>
-/// The values of <see cref="Storage.IKeyValueStorage"/>. The table is missing until the first value is written. Versions 0.1.0 and 0.2.0
-/// do not look at it.
+/// The values of <see cref="Storage.IKeyValueStorage"/>. The table is missing until the first value is written.
 /// </summary>
 internal sealed class KeyValueTable(LogFile file)
 {

@@ -9,7 +9,7 @@ internal sealed class LogFile : IDisposable
     /// <summary>"Scut", in the file's header.</summary>
     public const int ApplicationId = 0x53637574;
 
-    /// <summary>The format of a log that was never cut. Version 0.1.0 reads only this one.</summary>
+    /// <summary>The format of a log that was never cut.</summary>
     public const int FormatVersion = 1;
 
     /// <summary>

@@ -20,7 +20,6 @@ public sealed partial class SqliteFeedStorage
 
     /// <inheritdoc/>
     /// <remarks>
-    /// <para>With the first cut the file gets format 2, which version 0.1.0 refuses to open.</para>
     /// <para>If anything is forgotten, the file is written anew and becomes smaller. For a moment that needs twice its new size free on
     /// the disk; or that size once there, and once in memory. If the process ends before that is done, the next opening of the store does
     /// it. Backups, and the damaged files that <see cref="RecoverAsync"/> has put aside, stay as they are.</para>

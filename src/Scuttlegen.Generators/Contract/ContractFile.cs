@@ -1,11 +1,11 @@
 using System.Globalization;
-using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Generators.Binding;
 using Scuttlegen.Generators.Draws;
 using static Scuttlegen.Generators.Contract.ContractLines;
+using static Scuttlegen.Generators.Contract.QuotedText;
 
 namespace Scuttlegen.Generators.Contract;
 
@@ -295,34 +295,5 @@ internal sealed class ContractFile
         }
 
         _lines.Add(kind, new ContractLine(kind, new LayoutRoot(type, layout), isRemoved, new TextSpan(start, line.Length)));
-    }
-
-    /// <summary>The quoted text at <paramref name="position"/>, which is moved behind it; the opposite of <see cref="Binding.ContractText.Quote"/>.</summary>
-    private static string? Unquote(string line, ref int position)
-    {
-        if (position >= line.Length || line[position] != '"') return null;
-        var text = new StringBuilder();
-        for (var i = position + 1; i < line.Length; i++)
-        {
-            switch (line[i])
-            {
-                case '"':
-                    position = i + 1;
-                    return text.Length == 0 ? null : text.ToString();
-                case '\\' when i + 5 < line.Length && line[i + 1] == 'u'
-                    && ushort.TryParse(line.Substring(i + 2, 4), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var code):
-                    text.Append((char)code);
-                    i += 5;
-                    break;
-                case '\\' when i + 1 < line.Length && line[i + 1] is '"' or '\\':
-                    text.Append(line[++i]);
-                    break;
-                default:
-                    text.Append(line[i]);
-                    break;
-            }
-        }
-
-        return null;
     }
 }

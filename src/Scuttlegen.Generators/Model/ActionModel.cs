@@ -68,7 +68,7 @@ internal sealed record ObjectModel(
     string Helper, string Type, bool IsValueType, EquatableArray<MemberModel> Members,
     bool IsTuple = false, bool MayBeDerived = false, string Made = "made", CreationModel? Creation = null, ReadBackModel? ReadBack = null)
 {
-    /// <summary>The values whose loss 0.7.0 began to report, each named with its type. Only actions are checked for them.</summary>
+    /// <summary>The computed and hidden values, each named with its type. Only actions are checked for them.</summary>
     public EquatableArray<ShownValue> FurtherShown { get; init; }
 
     /// <summary>The members that are on the wire.</summary>

@@ -27,26 +27,8 @@ internal sealed class ContractLayouts
 
     private void AddKind(string line)
     {
-        var name = new System.Text.StringBuilder();
-        var at = KindPrefix.Length;
-        for (; line[at] != '"'; at++)
-        {
-            if (line[at] != '\\')
-            {
-                name.Append(line[at]);
-            }
-            else if (line[++at] == 'u')
-            {
-                name.Append((char)Convert.ToUInt16(line.Substring(at + 1, 4), 16));
-                at += 4;
-            }
-            else
-            {
-                name.Append(line[at]);
-            }
-        }
-
-        if (Layout.Parse(line, at + 2) is { } layout) _kinds[name.ToString()] = layout;
+        var at = line.IndexOf('"', StringComparison.Ordinal);
+        if (QuotedText.Unquote(line, ref at) is { } kind && Layout.Parse(line, at + 1) is { } layout) _kinds[kind] = layout;
     }
 }
 

@@ -1,5 +1,4 @@
-using System.Globalization;
-using System.Text;
+using Scuttlegen.Generators.Contract;
 using Scuttlegen.Inspector;
 
 namespace Scuttlegen.Tool.Values;
@@ -43,43 +42,12 @@ internal sealed class WireContract
         // Logs hold updates of removed kinds for ever. Other lines that begin with a star, such as those of draws and states, name no kind.
         if (line.StartsWith(Removed, StringComparison.Ordinal)) line = line[Removed.Length..].TrimStart();
         if (line.StartsWith('*')) return;
-        var kind = Unquote(line, out var end);
-        var layout = end < 0 ? -1 : line.IndexOf(" [", end, StringComparison.Ordinal);
+        var end = 0;
+        var kind = QuotedText.Unquote(line, ref end);
+        var layout = line.IndexOf(" [", end, StringComparison.Ordinal);
         if (kind is null || layout < 0 || Layout.Parse(line, layout + 1) is not { } read)
             throw new UsageException(
                 $"'{path}', line {number}: this is no kind with its members: \"kind\" Namespace.Type [Member:type, …].");
         _kinds[kind] = read;
-    }
-
-    private static string? Unquote(string line, out int end)
-    {
-        end = -1;
-        if (!line.StartsWith('"')) return null;
-        var text = new StringBuilder();
-        for (var i = 1; i < line.Length; i++)
-        {
-            if (line[i] == '"')
-            {
-                end = i + 1;
-                return text.ToString();
-            }
-
-            if (line[i] != '\\')
-            {
-                text.Append(line[i]);
-            }
-            else if (i + 5 < line.Length && line[i + 1] == 'u'
-                && ushort.TryParse(line.AsSpan(i + 2, 4), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var code))
-            {
-                text.Append((char)code);
-                i += 5;
-            }
-            else if (++i < line.Length)
-            {
-                text.Append(line[i]);
-            }
-        }
-
-        return null;
     }
 }

@@ -39,8 +39,7 @@ public readonly record struct PeerInfo(Source Source, string? Name)
 public enum PeerRules
 {
     /// <summary>
-    /// The peer does not say which rules it runs, for example because it uses an older version of Scuttlegen. Or this peer's build does not
-    /// know its own rules.
+    /// The peer does not say which rules it runs, for example because it is a relay. Or this peer's build does not know its own rules.
     /// </summary>
     Unknown,
 

@@ -46,7 +46,7 @@ public ref partial struct CborWriter
     /// <summary>
     /// Whether codecs may write a value in a compact form, if its type has one (<c>ReplicatedText</c>). Only a reader with
     /// <see cref="CborReader.IsCompact"/> can read this form. Stores use it for snapshots and saved states. They do not use it for actions,
-    /// which older releases also read, nor for the bytes whose hashes peers compare.
+    /// nor for the bytes whose hashes peers compare.
     /// </summary>
     public bool IsCompact { readonly get; init; }
 

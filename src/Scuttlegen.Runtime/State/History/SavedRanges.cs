@@ -6,7 +6,7 @@ namespace Scuttlegen;
 
 /// <summary>
 /// The earlier ranges of a saved state: <c>[end, last stamp, state, …]</c>. A range without a state has empty bytes. They follow the state
-/// in its record, where releases before 0.8.0 ignore them.
+/// in its record.
 /// </summary>
 internal static class SavedRanges
 {

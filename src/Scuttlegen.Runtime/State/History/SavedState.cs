@@ -13,7 +13,7 @@ internal sealed record SavedState<TState>(TState State, SavedLog Log)
 {
     private const string Format = "scuttlegen state 3";
 
-    // Releases before 0.8.0 must not use such a state. They would not notice the re-issues in its outlines.
+    // The outlines of such a state also hold re-issues.
     private const string FormatWithReissues = "scuttlegen state 4";
 
     /// <summary>The ranges into which the updates are divided, without the last one.</summary>

@@ -61,7 +61,7 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
 {
     /// <summary>
     /// The values that the author has seen, if the patch is conditional. It is refused if one of these members has meanwhile got a value
-    /// that is neither this one nor the patch's. The store needs an authority, and peers before 0.5.0 cannot read it.
+    /// that is neither this one nor the patch's. The store needs an authority.
     /// A host also accepts the form in which its database has stored the author's own earlier edit, and passes that form to a decision.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
