@@ -85,7 +85,7 @@ public sealed class FileKeyStore : IKeyStore, IHighWaterMarks
         }
         catch (InvalidDataException unreadable)
         {
-            throw new KeyFileException(Path, $"The file '{Path}' cannot be read as a key file: {unreadable.Message}.");
+            throw new KeyFileException(Path, $"The file '{Path}' cannot be read as a key file. {unreadable.Message}");
         }
     }
 

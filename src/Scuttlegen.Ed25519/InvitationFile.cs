@@ -34,8 +34,7 @@ internal sealed class InvitationFile(string path)
         catch (Exception invalid) when (invalid is FormatException or InvalidDataException)
         {
             throw new InvalidDataException(
-                $"The file '{path}' holds no valid invitation: it is empty, damaged, has several, or is another kind of file. "
-                + "Copy the invitation again from a peer of the store. "
+                $"The file '{path}' holds no valid invitation. {invalid.Message} "
                 + "If UseInvitation has created it, the owner can also delete it, and start with create: true.",
                 invalid);
         }

@@ -9,12 +9,12 @@ internal static class SmallFile
     public static FileStream Open(string path) => new(path, FileMode.Open, FileAccess.Read, FileShare.Read | FileShare.Delete, 0);
 
     /// <returns>The text, in a buffer that the caller may wipe.</returns>
-    /// <exception cref="InvalidDataException">The file is too long. The message is part of a sentence.</exception>
+    /// <exception cref="InvalidDataException">The file is too long.</exception>
     public static Span<char> Read(FileStream file)
     {
         using var reader = new StreamReader(file);
         var text = new char[MaxLength + 1];
         var length = reader.ReadBlock(text);
-        return length <= MaxLength ? text.AsSpan(0, length) : throw new InvalidDataException($"it is longer than {MaxLength} characters");
+        return length <= MaxLength ? text.AsSpan(0, length) : throw new InvalidDataException($"It has over {MaxLength} characters.");
     }
 }

@@ -43,6 +43,6 @@ public sealed class StaleLibraryAnalyzer : DiagnosticAnalyzer
 
     // The generated members of an action are private, so another project sees only its attribute.
     private static bool IsGeneratorMark(AttributeData attribute) => attribute
-        is { AttributeClass.Name: "GossipActionAttribute" }
+        is { AttributeClass.Name: Attributes.Action }
         or { AttributeClass.Name: "GeneratedCodeAttribute", ConstructorArguments: [{ Value: "Scuttlegen.Generators" }, _] };
 }

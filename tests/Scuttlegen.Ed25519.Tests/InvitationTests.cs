@@ -126,6 +126,7 @@ public sealed class InvitationTests : IDisposable
             File.WriteAllBytes(Invitation, content);
             var refused = Assert.Throws<InvalidDataException>(() => Invite(new StoreOptions(), "alice", create: true));
             Assert.StartsWith($"The file '{Invitation}' holds no valid invitation", refused.Message, StringComparison.Ordinal);
+            Assert.Contains(refused.InnerException!.Message, refused.Message, StringComparison.Ordinal);
             Assert.Equal(content, File.ReadAllBytes(Invitation));
         }
     }

@@ -138,17 +138,17 @@ public sealed class PackageContentTests(Packages packages)
     {
         string[] expected = ["README.md", "icon.png", $"{package}.nuspec", $"lib/net11.0/{package}.dll", $"lib/net11.0/{package}.xml"];
         if (package == "Scuttlegen.Runtime") expected = [.. expected, .. Roslyn, .. Build];
-        if (package == "Scuttlegen.Browser") expected = [.. expected, .. BrowserAssets, .. PropsOfAssets()];
-        if (package == "Scuttlegen.Editors") expected = [.. expected, .. EditorAssets, .. PropsOfAssets()];
+        if (package == "Scuttlegen.Browser") expected = [.. expected, .. BrowserAssets, .. ListsOfAssets()];
+        if (package == "Scuttlegen.Editors") expected = [.. expected, .. EditorAssets, .. ListsOfAssets()];
         Assert.Equal(expected.Order(StringComparer.Ordinal), packages.Files(package));
 
-        string[] PropsOfAssets() =>
+        string[] ListsOfAssets() =>
         [
-            "build/Microsoft.AspNetCore.StaticWebAssetEndpoints.props",
-            "build/Microsoft.AspNetCore.StaticWebAssets.props",
-            $"build/{package}.props",
-            $"buildMultiTargeting/{package}.props",
-            $"buildTransitive/{package}.props",
+            "build/Microsoft.AspNetCore.StaticWebAssets.targets",
+            $"build/{package}.PackageAssets.json",
+            $"build/{package}.targets",
+            $"buildMultiTargeting/{package}.targets",
+            $"buildTransitive/{package}.targets",
         ];
     }
 

@@ -80,7 +80,7 @@ internal static class NumberConversions
         _ when operation.ConstantValue.HasValue => "write the number with the suffix m",
         var method when KindOf(to) == Kinds.Integer =>
             $"use {(method is null ? "checked(…)" : $"StableMath.{method}")}, because browsers differ for NaN and for values out of range",
-        { } method => $"use StableMath.{method}, which keeps the result of .NET 10",
+        { } method => $"use Scuttlegen.Numerics.StableMath.{method}, which keeps the result of .NET 10",
         null => "",
     };
 

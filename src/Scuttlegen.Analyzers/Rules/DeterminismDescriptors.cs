@@ -212,7 +212,8 @@ internal static class DeterminismDescriptors
     public static readonly DiagnosticDescriptor RuntimeVersion = new(
         RuleIds.RuntimeVersion,
         "Reducer gives another result on another .NET runtime",
-        "{0} uses '{1}' ({2}), whose result depends on the .NET runtime; {3}",
+        "{0} uses '{1}' ({2}), whose result depends on the .NET runtime; {3}; "
+            + "but if this code has written a log on .NET 11, suppress the error, because a fix would change that log's state",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Error,
         isEnabledByDefault: true,

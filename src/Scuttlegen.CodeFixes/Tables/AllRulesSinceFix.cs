@@ -25,7 +25,7 @@ public sealed class AllRulesSinceFix() : FixProvider(UncheckedValidation)
         var mark = compilation?.GetSymbolsWithName(static _ => true, SymbolFilter.Type, cancellation)
             .Where(type => type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat) == store)
             .SelectMany(static type => type.GetAttributes())
-            .FirstOrDefault(static attribute => attribute.AttributeClass?.Name == "GossipStoreAttribute");
+            .FirstOrDefault(static attribute => attribute.Is(Attributes.Store));
         if (mark?.ApplicationSyntaxReference is not { } written) return [];
         if (await written.GetSyntaxAsync(cancellation).ConfigureAwait(false) is not AttributeSyntax { ArgumentList: { } arguments })
             return [];

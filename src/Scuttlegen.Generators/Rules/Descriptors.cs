@@ -164,7 +164,7 @@ internal static partial class Descriptors
     public static readonly DiagnosticDescriptor StaleLibrary = Error(
         RuleIds.StaleLibrary, Usage,
         "Library was built with another release of Scuttlegen",
-        "'{0}' holds code that Scuttlegen {1} has generated, and this project uses {2}: build '{0}' again with {2}",
+        "'{0}' holds code that Scuttlegen {1} has generated, and this project uses {2}: update its packages to {2}, and build it again",
         "Generated code works only with the runtime of its own release.");
 
     private static DiagnosticDescriptor Error(string id, string category, string title, string message, string description) =>

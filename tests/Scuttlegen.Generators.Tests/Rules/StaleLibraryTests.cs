@@ -26,7 +26,7 @@ public sealed class StaleLibraryTests
         Assert.Empty(await FindAsync(library, new Version(Present.Major, Present.Minor, Present.Build + 1)));
         var found = await FindAsync(library, new Version(Present.Major, Present.Minor + 1, 0));
 
-        string[] expected = isGenerated ? [$"build 'Domain' again with {Present.Major}.{Present.Minor + 1}"] : [];
+        string[] expected = isGenerated ? [$"update its packages to {Present.Major}.{Present.Minor + 1}, and build it again"] : [];
         Assert.Equal(expected, found.Select(static finding => finding.GetMessage(null).Split(": ")[1]));
     }
 

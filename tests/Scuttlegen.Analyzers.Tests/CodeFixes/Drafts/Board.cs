@@ -9,7 +9,8 @@ store.Dispatch(new Limited("done", 3));
 store.Dispatch(new Limited("nowhere", 3));
 store.Dispatch(new Moved("read", "todo", "done"));
 store.Dispatch(new Assigned("ann"));
-store.Dispatch(new Assigned("ann"));
+if (store.CanDispatch(new Assigned("ann"), out _))
+    Console.Write("assigned twice; ");
 store.Dispatch(new Praised("ann"));
 foreach (var column in store.State.Columns)
     Console.Write($"{column.Name} {column.Limit}: {string.Join(",", column.Cards.Select(card => $"{card.Title} {card.Votes}"))}; ");
