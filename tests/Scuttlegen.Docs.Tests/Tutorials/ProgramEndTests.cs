@@ -17,7 +17,8 @@ public sealed class ProgramEndTests(ProgramEndTests.BuiltProgram program) : ICla
             _ => o.UseSqlite("tally.db"),
         });
         Console.Write(store.State.Value);
-        store.Dispatch(new Added(args[0] is "throw" or "silent" ? 0 : 1));
+        if (args[0] is "throw" or "silent") store.Subscribe(tally => TallyStore.Add(tally, new Added(1 - tally.Value)), Delivery.Immediate);
+        store.Dispatch(new Added(1));
         if (args[0] == "handler") AppDomain.CurrentDomain.ProcessExit += (_, _) => store.Dispatch(new Added(1));
         if (args[0] == "exit") Environment.Exit(0);
         if (args[0] == "locked") store.Dispatch(_ => { Environment.Exit(0); return new Added(1); });
