@@ -4,7 +4,7 @@ namespace Scuttlegen.Streams;
 
 /// <summary>A WebSocket in a browser, which is closed when an operation on it is cancelled.</summary>
 /// <remarks>
-/// If .NET 10 cancels an operation there, it marks the WebSocket as ended and leaves the browser's connection open. Neither
+/// If .NET 11 cancels an operation there, it marks the WebSocket as ended and leaves the browser's connection open. Neither
 /// <c>Abort</c> nor <c>Dispose</c> closes it afterwards. So no operation gets the token: the token aborts the WebSocket instead.
 /// </remarks>
 internal sealed class BrowserWebSocketStream(WebSocket socket) : Stream

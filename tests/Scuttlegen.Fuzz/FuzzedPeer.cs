@@ -28,6 +28,9 @@ internal sealed class FuzzedPeer
 
     public Source Self => Replica.Self;
 
+    /// <summary>A peer without a room key cannot write once it has got an encrypted batch of the owner.</summary>
+    public bool MayWrite => Replica.Context.Encryption.IsOn || Replica.PlainText.AllowsPlainText;
+
     public bool ReachesEveryPeer
     {
         init => Replica.ReachesEveryPeer = value;
@@ -44,7 +47,11 @@ internal sealed class FuzzedPeer
         foreach (var shown in _presence.GetValues()) shown.Value.TryDecode<Pointer>(out _, out _);
     }
 
-    public void Dispatch(Dice dice) => Replica.Dispatch(LedgerTable.AddedKind, new Added(dice.Below(100)), dice.Below(1000));
+    public void Dispatch(Dice dice)
+    {
+        var (action, wallClock) = (new Added(dice.Below(100)), dice.Below(1000));
+        if (MayWrite) Replica.Dispatch(LedgerTable.AddedKind, action, wallClock);
+    }
 
     public List<(Source? To, byte[] Frame)> Turn(TimeSpan now) => Store(_driver.EndTurn(now)).Frames;
 

@@ -146,9 +146,11 @@ internal sealed class ProtocolTarget : FuzzTarget
     private static void CheckAgreement(FuzzedPeer victim, FuzzedPeer newcomer, TimeSpan now, FuzzReport report)
     {
         var begun = now;
-        newcomer.Replica.Dispatch(LedgerTable.NotedKind, new Noted("an honest word"), 0);
-        victim.Replica.Dispatch(LedgerTable.NotedKind, new Noted("still here"), 0);
-        while (!Agree(victim, newcomer))
+        List<(FuzzedPeer Author, string Word)> notes = [(newcomer, "an honest word")];
+        if (victim.MayWrite) notes.Add((victim, "still here"));
+        else report.See("rounds that end without the room key");
+        foreach (var (author, word) in notes) author.Replica.Dispatch(LedgerTable.NotedKind, new Noted(word), 0);
+        while (!Agree(victim, newcomer, notes.Select(static note => note.Word)))
         {
             Require(now - begun < LongestToAgree, "The peer and an honest newcomer do not agree.");
             now += TimeSpan.FromMilliseconds(20);
@@ -160,7 +162,7 @@ internal sealed class ProtocolTarget : FuzzTarget
         report.SeeMost("most milliseconds until a newcomer agreed", (long)(now - begun).TotalMilliseconds);
     }
 
-    private static bool Agree(FuzzedPeer one, FuzzedPeer other)
+    private static bool Agree(FuzzedPeer one, FuzzedPeer other, IEnumerable<string> words)
     {
         if (one.Replica.DigestHash != other.Replica.DigestHash || one.Replica.IsConverging || other.Replica.IsConverging) return false;
         var (here, there) = (one.Replica.GetHistory(), other.Replica.GetHistory());
@@ -176,7 +178,7 @@ internal sealed class ProtocolTarget : FuzzTarget
         }
 
         if (here.Count > 0) Require(here.WithStates().Last().State.SameAs(here.State), "The state is not the fold of the history.");
-        foreach (var word in new[] { "an honest word", "still here" })
+        foreach (var word in words)
             Require(here.Any(update => update.Action is Noted noted && noted.Text == word), $"\"{word}\" is not in the history.");
         return true;
     }
