@@ -213,7 +213,7 @@ internal static class DeterminismDescriptors
         RuleIds.RuntimeVersion,
         "Reducer gives another result on another .NET runtime",
         "{0} uses '{1}' ({2}), whose result depends on the .NET runtime; {3}; "
-            + "but if this code has written a log on .NET 11, suppress the error, because a fix would change that log's state",
+            + "if this code has written old logs on .NET 11, suppress the error instead, because a fix would change their state",
         RuleDescriptor.Determinism,
         DiagnosticSeverity.Error,
         isEnabledByDefault: true,
