@@ -82,7 +82,7 @@ public sealed class FrameTests
         Assert.True(pulls > 0 && headers > 0);
     }
 
-    /// <summary>What peers of this version say, as long as nobody cuts.</summary>
+    /// <summary>The frames that peers of this version send while the log is not compacted.</summary>
     [Fact]
     public async Task Nothing_is_said_of_cuts_where_there_are_none()
     {

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace Scuttlegen.Releases.Tests;
 
-/// <summary>Nobody edits the files that a release has written.</summary>
+/// <summary>The files that a release has written stay unchanged.</summary>
 public sealed class FrozenTests
 {
     public static TheoryData<string> Versions => [.. Release.Versions];

@@ -178,7 +178,7 @@ public sealed class RuleTable
         /// <summary>These lose data, or let a stored log give another state.</summary>
         private static readonly HashSet<string> Losses = [RuleIds.RuntimeVersion, RuleIds.DotCollision, RuleIds.ClockOrder];
 
-        // What cannot be generated, breaks the wire or loses data is an error in any case.
+        // A rule is an error in every preset if it stops the generator, or reports a broken wire format or lost data.
         public static string Relaxed(DiagnosticDescriptor rule) => Uncertain.Contains(rule.Id)
             ? Word(DiagnosticSeverity.Info)
             : Word(rule.DefaultSeverity == DiagnosticSeverity.Error && !StaysError(rule.Id)
