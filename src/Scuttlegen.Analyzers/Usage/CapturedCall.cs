@@ -106,8 +106,13 @@ internal sealed record CapturedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         _ => false,
     };
 
-    private bool IsForeign(ISymbol extension) =>
-        !extension.IsIn(ContextForms.Namespace) && !(IsInstanceMember && (Namespaces.IsOfToolkit(extension) || IsOfPlatform(extension)));
+    private bool IsForeign(ISymbol extension)
+    {
+        if (extension.IsIn(ContextForms.Namespace))
+            return false;
+        var isOfToolkitOrPlatform = Namespaces.IsOfToolkit(extension) || IsOfPlatform(extension);
+        return !IsInstanceMember || !isOfToolkitOrPlatform;
+    }
 
     /// <summary>
     /// Whether the author may have meant the extension. Beside most instance members, an extension of all sequences is no rival, and
