@@ -144,8 +144,9 @@ aborted() {
 # the others. Signals to this script do not reach another session, so they are passed on.
 start_runner() (
   cd "$1" || exit
-  runner=(dotnet "bin/$configuration/$framework/$2.dll" --no-progress --no-ansi --output Detailed --timeout 45m
+  runner=(dotnet "bin/$configuration/$framework/$2.dll" --no-progress --no-ansi --output Detailed --timeout 60m
     --long-running 300 --xunit-diagnostics on --filter-not-trait Run=ByHand)
+  if [ "${SCUTTLEGEN_LONG:-}" != 1 ]; then runner+=(Run=Long); fi
   if ! command -v setsid >/dev/null; then exec "${runner[@]}"; fi
   setsid "${runner[@]}" &
   trap 'kill -TERM -- "-$!"' INT TERM HUP
@@ -267,10 +268,11 @@ if [[ "$tools" == *" newest-nats "* ]]; then name_nats_server; fi
 if [ "$quick" -eq 1 ]; then
   echo "This quick run took $SECONDS s. It left out the following, which ./test.sh --all runs:"
   left_out "$results"/*.log | sort | uniq -c | sed -E 's/^ *([0-9]+) (.*)/  - \2: \1/'
-  echo "  - nine tenths of the seeds and random inputs of the long tests"
+  echo "  - most of the seeds and random inputs of the long tests"
   if [ "${CI:-}" != true ]; then echo "  - linters, and the checks of the public API and of the library's own merges"; fi
   echo "  - the server, the browser, the samples and the rest:$other_projects" | fold -s -w 100 | sed '2,$s/^/    /'
 else
+  if [ "${SCUTTLEGEN_LONG:-}" != 1 ]; then echo "SCUTTLEGEN_LONG=1 adds further seeds, and the tests with the trait Run=Long."; fi
   echo "This run took $SECONDS s. The logs in $results have the time of each test."
 fi
 

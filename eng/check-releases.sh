@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Builds the templates and samples of the last release, unchanged, against the packages of this checkout. Runs their tests that need no browser.
+# Builds the templates and samples of the last release against the packages of this checkout, after the changelog's steps.
+# Runs their tests that need no browser.
 #   eng/check-releases.sh                        the last release in eng/releases.txt
 #   eng/check-releases.sh --templates            without the samples
 #   eng/check-releases.sh --packages FOLDER      with packages that were already made of this checkout
@@ -97,9 +98,13 @@ extract() {
   shift
   mkdir "$folder"
   git -C "$root" archive "$commit" LICENSE "$@" | tar -x -C "$folder"
+  # The steps of the changelog that they need: delete the argument GenericDispatch, and write out the preset.
+  find "$folder" -name '*.cs' -exec perl -pi -e \
+    's#UsePreset05\(\)#Configure(o => o with { Checkpoints = true, KeepHistory = TimeSpan.FromDays(90), MaxStateBytes = 16 << 20 })#' {} +
+  find "$folder" -name '*.cs' -exec perl -0pi -e 's#,((?: *//.*)?\s*)GenericDispatch = true#$1#g' {} +
 }
 
-# Creates an application of each kind, as a user of that release did. Only the version of its packages differs.
+# Creates an application of each kind, as a user of that release did. Only the version of its packages and that step differ.
 check_templates() {
   local source="$work/templates" definition kind kinds
   extract "$source" src/Scuttlegen.Templates

@@ -24,9 +24,6 @@ public sealed partial class CounterStore
     internal static Runtime.ReplayTable<Counter> Table { get; } = new GossipTable();
 }
 
-[GossipStore(typeof(Counter), StateVersion = 1, GenericDispatch = true)]
-public sealed partial class GenericCounterStore;
-
 /// <summary>Dispatching 100,000 counter actions one by one on a store that gossips with nobody: encoded, stamped, logged, reduced, published, batched in the background.</summary>
 public class DispatchBenchmarks
 {
@@ -41,7 +38,6 @@ public class DispatchBenchmarks
     };
 
     private CounterStore _store = null!;
-    private GenericCounterStore _generic = null!;
 
     /// <summary>Whether somebody listens to all metrics and traces of the store.</summary>
     [Params(false, true)]
@@ -65,11 +61,10 @@ public class DispatchBenchmarks
     public void Open()
     {
         _store = CounterStore.OpenAsync().AsTask().GetAwaiter().GetResult();
-        _generic = GenericCounterStore.OpenAsync().AsTask().GetAwaiter().GetResult();
     }
 
     [IterationCleanup]
-    public void Close() => Task.WhenAll(_store.DisposeAsync().AsTask(), _generic.DisposeAsync().AsTask()).GetAwaiter().GetResult();
+    public void Close() => _store.DisposeAsync().AsTask().GetAwaiter().GetResult();
 
     private void Watch()
     {
@@ -86,12 +81,5 @@ public class DispatchBenchmarks
     {
         foreach (var action in _actions) _store.Dispatch(action);
         return _store.State.Value;
-    }
-
-    [Benchmark(OperationsPerInvoke = Count)]
-    public int GenericDispatch()
-    {
-        foreach (var action in _actions) _generic.Dispatch(action);
-        return _generic.State.Value;
     }
 }

@@ -18,5 +18,5 @@ public static class CounterReducer
     public static CounterState Apply(CounterState state, Incremented action) => state with { Value = unchecked(state.Value + action.By) };
 }
 
-[GossipStore(typeof(CounterState), Name = "counter", OrdersByClock = true, GenericDispatch = true)]
+[GossipStore(typeof(CounterState), Name = "counter", OrdersByClock = true)]
 public sealed partial class CounterStore;

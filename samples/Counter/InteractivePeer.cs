@@ -16,7 +16,8 @@ internal static class InteractivePeer
     {
         // What it writes is not kept, so neither is the key: each run is another peer.
         using var key = Ed25519Key.Create();
-        Func<StoreOptions, StoreOptions> configure = o => transport(o.UseEd25519(key)) with { PeerName = name };
+        Func<StoreOptions, StoreOptions> configure =
+            o => transport(o.UseEd25519(key).WithoutOwner().UseMemory()) with { PeerName = name };
         CounterStore store;
         try
         {

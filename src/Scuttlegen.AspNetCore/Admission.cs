@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Scuttlegen.AspNetCore;
 
-/// <summary>Says how long a WebSocket may stay open: until the application stops, or until the sign-in of its user expires.</summary>
+/// <summary>Says how long a WebSocket may stay open: until the application stops, or until the sign-in of its user ends.</summary>
 internal sealed class Admission : IAsyncDisposable
 {
     // A timer cannot wait for more than 49 days, but a sign-in can last longer.
@@ -15,11 +15,11 @@ internal sealed class Admission : IAsyncDisposable
     /// <param name="expiry">When the sign-in expires; <see langword="null"/> if it does not.</param>
     /// <param name="time">The clock.</param>
     /// <param name="logger">Where the expiry is logged.</param>
-    /// <param name="stopping">Cancelled when the application stops.</param>
-    public Admission(string remote, DateTimeOffset? expiry, TimeProvider time, ILogger logger, CancellationToken stopping)
+    /// <param name="ends">Cancelled when the application stops, and when the user signs out.</param>
+    public Admission(string remote, DateTimeOffset? expiry, TimeProvider time, ILogger logger, ReadOnlySpan<CancellationToken> ends)
     {
         Remote = remote;
-        _end = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        _end = CancellationTokenSource.CreateLinkedTokenSource(ends);
         if (expiry is null) return;
         _timer = time.CreateTimer(_ => EndIfExpired(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         EndIfExpired();

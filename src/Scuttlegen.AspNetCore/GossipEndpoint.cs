@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Streams;
 
@@ -18,7 +19,17 @@ internal sealed class GossipEndpoint(
         services,
         logger);
 
-    public Task AnswerAsync(HttpContext context) => _gate.AdmitAsync(context, ServeAsync);
+    private volatile bool _isChecked;
+
+    public bool UsesSharedTransport => options.FindTransport is null;
+
+    public Task AnswerAsync(HttpContext context)
+    {
+        // An application without AddGossip was not checked at its start.
+        if (!_isChecked) GossipAccess.Check(services);
+        _isChecked = true;
+        return _gate.AdmitAsync(context, ServeAsync);
+    }
 
     private async Task ServeAsync(HttpContext context, Admission admission)
     {
@@ -33,7 +44,7 @@ internal sealed class GossipEndpoint(
         StreamConnection connection;
         try
         {
-            connection = transport.AddConnection(stream, options.Connection, admission.Remote);
+            connection = transport.AddConnection(stream, ConnectionFor(context), admission.Remote);
         }
         catch (InvalidOperationException exception)
         {
@@ -45,5 +56,13 @@ internal sealed class GossipEndpoint(
 
         var ending = admission.Ended.Register(() => _ = connection.DisposeAsync().AsTask());
         await using (ending.ConfigureAwait(false)) await connection.Closed.ConfigureAwait(false);
+    }
+
+    /// <summary>A path with <c>{room}</c> reaches only that room. If the part is optional and left out, that is the default room.</summary>
+    private StreamConnectionOptions ConnectionFor(HttpContext context)
+    {
+        var namesRoom = (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.GetParameter("room") is not null;
+        if (!namesRoom || !UsesSharedTransport) return options.Connection;
+        return options.Connection with { Room = context.GetRouteValue("room") as string ?? "" };
     }
 }

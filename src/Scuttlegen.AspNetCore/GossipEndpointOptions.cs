@@ -19,7 +19,7 @@ public sealed record GossipEndpointOptions
 
     /// <summary>
     /// Whether a connection is closed when the sign-in with which it was made expires. The other side then dials again, with a renewed
-    /// cookie or token if it has one. Signing out does not close a connection. Default <see langword="true"/>.
+    /// cookie or token if it has one. A cookie that this instance signs out closes it in any case. Default <see langword="true"/>.
     /// </summary>
     public bool CloseOnAuthenticationExpiration { get; init; } = true;
 

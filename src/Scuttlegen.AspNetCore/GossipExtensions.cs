@@ -1,4 +1,5 @@
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
@@ -30,16 +31,18 @@ public static class GossipExtensions
             };
             return new StreamTransport(configure is null ? options : configure(options));
         });
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IStartupFilter, GossipAccess>());
         return services;
     }
 
     /// <summary>
     /// Maps an endpoint that takes WebSockets of browsers and other peers, who dial <c>wss://this-host/gossip</c>. Authentication,
-    /// authorization and other policies apply as to any endpoint: add <c>.RequireAuthorization()</c>, for example. A connection is
-    /// closed when the sign-in of its user expires, and when the application stops.
+    /// authorization and other policies apply as to any endpoint. Outside of Development, it needs <c>.RequireAuthorization()</c>, a
+    /// fallback policy or <c>.AllowAnonymous()</c>. A connection is closed when the sign-in of its user ends, and when the application
+    /// stops.
     /// </summary>
     /// <param name="endpoints">The application.</param>
-    /// <param name="pattern">The path of the endpoint.</param>
+    /// <param name="pattern">The path. With <c>{room}</c>, a connection reaches only the stores of that room; otherwise all.</param>
     /// <param name="options">Says who may connect. Default: programs, and pages of this application's own host.</param>
     /// <exception cref="InvalidOperationException">
     /// The application has no transport: call <see cref="AddGossip"/>, or set <see cref="GossipEndpointOptions.FindTransport"/>.
@@ -54,7 +57,7 @@ public static class GossipExtensions
             options,
             endpoints.ServiceProvider,
             endpoints.ServiceProvider.GetRequiredService<ILoggerFactory>().CreateLogger<GossipEndpoint>());
-        return MapWebSocket(endpoints, pattern, endpoint.AnswerAsync).WithDisplayName($"Gossip at {pattern}");
+        return MapWebSocket(endpoints, pattern, endpoint.AnswerAsync).WithDisplayName($"Gossip at {pattern}").WithMetadata(endpoint);
     }
 
     /// <summary>
@@ -81,18 +84,17 @@ public static class GossipExtensions
     }
 
     /// <summary>Answers a request whose action <c>TryDispatchAsync</c> has refused. The answer reveals no exception and no code.</summary>
-    /// <param name="cause">The <see cref="UnappliedCause"/>. An application's own method of this name wins over this one.</param>
+    /// <param name="cause">The result of <c>TryDispatchAsync</c>.</param>
     /// <param name="store">The store that has refused the action.</param>
     /// <returns>
     /// 400 for a broken rule of a row, or a missing or oversized value: <c>errors</c> has the member and its message. 409 for a guard,
     /// with its <c>reasonKind</c>, and for <c>IsUnique</c> and <c>IsUnchanged</c>. 403 for a missing right or a verifier. Otherwise 500.
     /// </returns>
-    public static RefusalResult ToProblem<TState>(this IEquatable<UnappliedCause> cause, Store<TState> store)
+    public static RefusalResult ToProblem<TState>(this UnappliedCause cause, Store<TState> store)
     {
         ArgumentNullException.ThrowIfNull(store);
         ArgumentNullException.ThrowIfNull(cause);
-        var refusal = (UnappliedCause)cause;
-        return new RefusalResult(Extensions.StoreExtensions.ForClient(store, refusal), refusal.ReasonKind);
+        return new RefusalResult(store.DescribeForClient(cause), cause);
     }
 
     private static Func<HttpContext, ValueTask<StreamTransport?>> UseSharedTransport(IServiceProvider services)

@@ -27,9 +27,10 @@ public sealed record StoreCheckOptions
 
     /// <summary>
     /// Whether the store is unhealthy until it has synced once (<see cref="Sync.SyncStatus.HasSynced"/>). Its storage remembers that, so it
-    /// can restart offline. Default <see langword="false"/>.
+    /// can restart offline. Default <see langword="null"/>: only if it has opened with an empty log, has an archive or dials a peer, and
+    /// has not just created its invitation.
     /// </summary>
-    public bool RequiresFirstSync { get; init; }
+    public bool? RequiresFirstSync { get; init; }
 
     /// <summary>
     /// How long a copy or a restored backup is unhealthy while it has not caught up (<see cref="Sync.StoreSync.TimeSinceRestore"/>).

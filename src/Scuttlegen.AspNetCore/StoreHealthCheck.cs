@@ -68,7 +68,9 @@ internal sealed class StoreHealthCheck(IServiceProvider services, Type type, obj
     /// <summary>Finds where the store misses the application's requirements.</summary>
     private IEnumerable<(ProblemSeverity Severity, string Message)> FindByOptions(IGossipStore store, StoreHealth health)
     {
-        if (options.RequiresFirstSync && store.Sync.Status is { HasSynced: false } first)
+        if (options.RequiresFirstSync is null && store.AwaitsFirstSync)
+            yield return (ProblemSeverity.Unhealthy, "The store has opened with an empty log, and has not synced yet.");
+        if (options.RequiresFirstSync == true && store.Sync.Status is { HasSynced: false } first)
             yield return (ProblemSeverity.Unhealthy, $"The store has never synced. {first.Detail}");
         if (options.RestoreTimeout is { } longest && store.Sync.TimeSinceRestore is { } waited)
         {

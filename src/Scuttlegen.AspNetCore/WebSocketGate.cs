@@ -1,9 +1,13 @@
 using System.Collections.Immutable;
+using System.Net;
 using Microsoft.AspNetCore.Authentication;
+using Microsoft.AspNetCore.HostFiltering;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace Scuttlegen.AspNetCore;
 
@@ -27,9 +31,10 @@ internal sealed class WebSocketGate(
     /// <summary>Checks a request. If it may go on, calls <paramref name="serve"/>. Otherwise answers it with the reason.</summary>
     public async Task AdmitAsync(HttpContext context, Func<HttpContext, Admission, Task> serve)
     {
-        if (FindForeignOrigin(context.Request) is { } origin)
+        if (FindForeignOrigin(context) is { } origin)
         {
-            logger.OriginRefused(origin, context.Request.Host.Value);
+            if (IsOwn(origin, context.Request)) logger.HostRefused(origin, context.Request.Host.Host);
+            else logger.OriginRefused(origin, context.Request.Host.Value);
 
             // The client of a WebSocket cannot read the body.
             context.Response.Headers["Scuttlegen-Refused"] = "origin";
@@ -45,6 +50,13 @@ internal sealed class WebSocketGate(
             return;
         }
 
+        var signOuts = await CookieWatch.FollowAsync(context).ConfigureAwait(false);
+        if (Array.Exists(signOuts, static signOut => signOut.IsCancellationRequested))
+        {
+            await RefuseAsync(context, StatusCodes.Status401Unauthorized, "You have signed out. Sign in again.").ConfigureAwait(false);
+            return;
+        }
+
         // This check comes last, because a browser repeats a refused request without a WebSocket to learn the status.
         if (!context.WebSockets.IsWebSocketRequest)
         {
@@ -52,7 +64,7 @@ internal sealed class WebSocketGate(
             return;
         }
 
-        var admission = new Admission(Describe(context), expiry, _time, logger, _stopping);
+        var admission = new Admission(Describe(context), expiry, _time, logger, [_stopping, .. signOuts]);
         await using (admission.ConfigureAwait(false)) await serve(context, admission).ConfigureAwait(false);
     }
 
@@ -68,14 +80,34 @@ internal sealed class WebSocketGate(
         return context.User.Identity is { IsAuthenticated: true, Name: { } name } ? $"{name} at {address}" : address;
     }
 
+    private static bool IsOwn(string origin, HttpRequest request) =>
+        Uri.TryCreate(origin, UriKind.Absolute, out var page)
+        && page.Authority.Equals(request.Host.Value, StringComparison.OrdinalIgnoreCase);
+
     /// <summary>The origin of the page that connects, if pages of that origin may not.</summary>
-    private string? FindForeignOrigin(HttpRequest request)
+    private string? FindForeignOrigin(HttpContext context)
     {
-        var origin = request.Headers.Origin.ToString();
+        var origin = context.Request.Headers.Origin.ToString();
         if (origin.Length == 0 || allowedOrigins.Contains("*")) return null;
         if (allowedOrigins.Contains(origin, StringComparer.OrdinalIgnoreCase)) return null;
-        var isOwn = Uri.TryCreate(origin, UriKind.Absolute, out var page)
-            && page.Authority.Equals(request.Host.Value, StringComparison.OrdinalIgnoreCase);
-        return isOwn ? null : origin;
+        return IsOwn(origin, context.Request) && IsHostTrusted(context) ? null : origin;
+    }
+
+    /// <summary>
+    /// Any site can let its name lead to this machine. Its pages then seem to be the server's own, but they have none of its cookies.
+    /// </summary>
+    private bool IsHostTrusted(HttpContext context)
+    {
+        var isLocal = context.Connection.LocalIpAddress is { } address && IPAddress.IsLoopback(address);
+        if (!isLocal || context.User.Identities.Any(static identity => identity.IsAuthenticated)) return true;
+        var host = context.Request.Host;
+        if (Uri.CheckHostName(host.Host) is UriHostNameType.IPv4 or UriHostNameType.IPv6) return true;
+        string[] names =
+        [
+            "localhost", "*.localhost", Environment.MachineName,
+            .. services.GetService<IConfiguration>()?["AllowedHosts"]?.Split(';') ?? [],
+            .. services.GetService<IOptions<HostFilteringOptions>>()?.Value.AllowedHosts ?? [],
+        ];
+        return HostString.MatchesAny(host.Value, [.. names.Where(static name => name != "*")]);
     }
 }

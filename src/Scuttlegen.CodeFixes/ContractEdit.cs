@@ -1,4 +1,5 @@
 using Microsoft.CodeAnalysis.Text;
+using Scuttlegen.Generators.Contract;
 
 namespace Scuttlegen.CodeFixes;
 
@@ -9,12 +10,7 @@ namespace Scuttlegen.CodeFixes;
 /// <param name="Line">The line, or <see langword="null"/> to take out the one that is there.</param>
 internal sealed record ContractEdit(string Kind, string? Line)
 {
-    private const string Header = "# wire contract 1";
-    private const string Removed = "*REMOVED*";
-    private const string Drawn = "*DRAWS*";
-    private const string State = "*STATE*";
-    private const string Store = "*STORE*";
-    private const string Detail = "*TYPE*";
+    private const string Header = ContractEntry.HeaderStart + "1";
 
     /// <summary>The text with the line in its place, in ordinal order of kinds; comments, line ends and whether the last line has one stay.</summary>
     public SourceText ApplyTo(SourceText text)
@@ -22,7 +18,7 @@ internal sealed record ContractEdit(string Kind, string? Line)
         var newline = NewlineOf(text);
         if (text.ToString().Trim().Length == 0) text = text.WithChanges(new TextChange(new TextSpan(0, text.Length), Header + newline));
 
-        var records = text.Lines.Select(line => (Line: line, Kind: KindOf(line.ToString().TrimStart(' ', '\t'))))
+        var records = text.Lines.Select(line => (Line: line, Kind: new ContractEntry(line.ToString()).Key))
             .Where(static record => record.Kind is not null).ToList();
         var own = records.FindIndex(record => record.Kind == Kind);
         if (own >= 0)
@@ -47,8 +43,7 @@ internal sealed record ContractEdit(string Kind, string? Line)
         var first = line;
         for (var number = line.LineNumber - 1; number > 0; number--)
         {
-            var above = text.Lines[number].ToString();
-            if (above.Length == 0 || above[0] != '#' || above.TrimEnd() == Header) break;
+            if (new ContractEntry(text.Lines[number].ToString()) is not { Text: ['#', ..], IsHeader: false }) break;
             first = text.Lines[number];
         }
 
@@ -63,30 +58,5 @@ internal sealed record ContractEdit(string Kind, string? Line)
         }
 
         return "\n";
-    }
-
-    private static string? KindOf(string line)
-    {
-        if (line.StartsWith(Drawn, StringComparison.Ordinal) || line.StartsWith(Store, StringComparison.Ordinal)) return line.TrimEnd();
-        if (new[] { State, Detail }.FirstOrDefault(word => line.StartsWith(word, StringComparison.Ordinal)) is { } prefix)
-        {
-            if (KindOf(line.Substring(prefix.Length)) is not { } name) return null;
-
-            // The key of a state ends with the version, and that of a type with the place.
-            var end = prefix.Length + name.Length;
-            end = prefix == State ? end + 1 : Math.Max(end, line.IndexOf('@', end));
-            while (end < line.Length && line[end] != ' ') end++;
-            return line.Substring(0, Math.Min(end, line.Length));
-        }
-
-        var start = line.StartsWith(Removed, StringComparison.Ordinal) ? Removed.Length : 0;
-        if (start >= line.Length || line[start] != '"') return null;
-        for (var i = start + 1; i < line.Length; i++)
-        {
-            if (line[i] == '\\') i++;
-            else if (line[i] == '"') return line.Substring(start, i + 1 - start);
-        }
-
-        return null;
     }
 }

@@ -24,7 +24,7 @@ public sealed class WireContractFix() : FixProvider(
     private const string OutdatedRecord = "SCUT3014";
     private const string RenamedDraws = "SCUT3022";
     private const string UnreadableSnapshots = "SCUT3024";
-    internal const string ShippedName = "WireContract.Shipped.txt";
+    private const string ShippedName = "WireContract.Shipped.txt";
     private const string UnshippedName = "WireContract.Unshipped.txt";
 
     private protected override FixAllProvider Batch => AllAtOnce.Instance;

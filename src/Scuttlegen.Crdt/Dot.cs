@@ -17,7 +17,7 @@ namespace Scuttlegen.Crdt;
 /// contexts still stay compact.
 /// </para>
 /// <para>
-/// In a reducer, pass the context in place of a dot (<see cref="Extensions.CrdtExtensions"/>). If one action changes
+/// In a reducer, pass the context in place of a dot, as in <c>Add(tag, context)</c>. If one action changes
 /// a set, map or tree several times, pass <c>n</c> = 0, 1, 2, …
 /// An edit of a text or list uses one number for each character or item, so give each action one edit. Outside a store,
 /// keep a counter for each replica and use it as the sequence.

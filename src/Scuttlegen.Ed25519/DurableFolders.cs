@@ -5,8 +5,6 @@ namespace Scuttlegen.Ed25519;
 /// </summary>
 internal sealed class DurableFolders
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
-
     // The folder, and above it every other one in which a name is new.
     private readonly List<string> _changed = [];
 
@@ -19,15 +17,13 @@ internal sealed class DurableFolders
     public static DurableFolders Create(string folder)
     {
         var folders = new DurableFolders(folder);
-        if (OperatingSystem.IsWindows()) Directory.CreateDirectory(folder);
-        else Directory.CreateDirectory(folder, OwnerOnly);
+        PrivateFiles.CreateFolder(folder);
         return folders;
     }
 
-    /// <summary>Makes new names survive a loss of power. Windows has no such call; NTFS logs names itself.</summary>
+    /// <summary>Makes new names survive a loss of power.</summary>
     public void Flush()
     {
-        if (OperatingSystem.IsWindows()) return;
-        foreach (var folder in _changed) UnixFiles.FlushFolder(folder);
+        foreach (var folder in _changed) FolderNames.Flush(folder);
     }
 }

@@ -28,6 +28,9 @@ internal sealed class Ed25519Signer : IRenewableSigner, IHighWaterMarks
 
     public PeerId Peer => _key.Peer;
 
+    /// <summary>Whether the key is the one that all programs of this user have by default.</summary>
+    public bool HasSharedKey => _marks is FileKeyStore file && file.Path == FileKeyStore.DefaultPath;
+
     public void Sign(ReadOnlySpan<byte> message, Span<byte> signature) => SignatureAlgorithm.Ed25519.Sign(_key.Key, message, signature);
 
     public bool Verify(PeerId author, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)

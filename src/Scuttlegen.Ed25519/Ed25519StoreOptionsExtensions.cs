@@ -53,46 +53,50 @@ public static class Ed25519StoreOptionsExtensions
     /// </para>
     /// <para>
     /// The same key always creates the same invitation, so the owner can recreate a lost file. For the same reason, deleting the log does
-    /// not begin a new store: choose another <see cref="StoreOptions.Room"/> for that.
+    /// not begin a new store: choose another <see cref="StoreOptions.Room"/> for that. Only the key in
+    /// <see cref="FileKeyStore.DefaultPath"/> creates a random invitation, because all programs of a user share it. Keep a copy then.
     /// </para>
     /// <para>
     /// A created invitation has the default role <see cref="AccessRole.None"/>. If you add <see cref="AccessControl"/> to the state later,
     /// the updates that other peers have written lose their effect, unless they are compacted.
     /// </para>
     /// </remarks>
-    /// <param name="options">
-    /// The store's <see cref="StoreOptions"/>. They are taken as an interface, so that an application's own method of this name still wins.
-    /// </param>
+    /// <param name="options">The store's options.</param>
     /// <param name="path">The file, absolute or relative to the current folder. It is read during this call, and is not secret.</param>
     /// <param name="create">
-    /// Whether a missing file is created, with this peer as the owner. That creates and disposes a signer, to get its key. Pass
-    /// <see langword="true"/> on one peer only: each key begins a separate store. An existing file is always used as it is.
+    /// Whether a missing file is created, with this peer as the owner. The store writes it while it opens, once its log has accepted
+    /// it. This call creates and disposes a signer, to get its key. Pass <see langword="true"/> on one peer only: each key begins a
+    /// separate store. An existing file is always used as it is.
     /// </param>
     /// <exception cref="ArgumentException">
     /// The options have no signer yet, or have a genesis already. Or <paramref name="path"/> is empty, names a folder, or is no path.
     /// </exception>
     /// <exception cref="FileNotFoundException">The file is missing, and <paramref name="create"/> is <see langword="false"/>.</exception>
     /// <exception cref="InvalidDataException">The file holds no valid invitation. It is left unchanged.</exception>
-    /// <exception cref="IOException">The file or the key cannot be read or created.</exception>
+    /// <exception cref="IOException">The file cannot be read, or the key cannot be read or created.</exception>
     /// <exception cref="UnauthorizedAccessException">The operating system refuses.</exception>
-    public static StoreOptions UseInvitation(this IEquatable<StoreOptions> options, string path, bool create = false)
+    public static StoreOptions UseInvitation(this StoreOptions options, string path, bool create = false)
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentException.ThrowIfNullOrWhiteSpace(path);
         if (Path.EndsInDirectorySeparator(path) || Directory.Exists(path))
             throw new ArgumentException($"An invitation is kept in a file, not in a folder: '{path}'.", nameof(path));
-        if (options is not StoreOptions { SignerFactory: { } createSigner } signed)
+        if (options.SignerFactory is not { } createSigner)
             throw new ArgumentException("The options have no signer yet. Call UseEd25519 before UseInvitation.", nameof(options));
-        if (signed.Genesis is not null)
+        if (options.Genesis is not null)
             throw new ArgumentException("The options have a genesis already. Set Genesis or call UseInvitation, once.", nameof(options));
 
         var file = new InvitationFile(Path.GetFullPath(path));
-        if (create && !File.Exists(path))
-        {
-            using var signer = createSigner(signed);
-            file.TryCreate(signer.Peer);
-        }
+        if (!create || File.Exists(path)) return options with { Genesis = file.Read() };
 
-        return signed with { Genesis = file.Read() };
+        using var signer = createSigner(options);
+        var proposed = InvitationFile.Propose(signer);
+        return options with { Genesis = proposed, GenesisAccepted = CreateFile };
+
+        // Later options may have replaced the genesis.
+        void CreateFile(Genesis accepted)
+        {
+            if (accepted.Equals(proposed)) file.Create(proposed);
+        }
     }
 }

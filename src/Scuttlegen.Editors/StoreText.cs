@@ -46,10 +46,11 @@ internal sealed class StoreText<TState>(Store<TState> store, SharedCarets carets
 
     public UnappliedCause? TryDispatch(DocumentEdit edit, bool continues, out Dot dot, out Stamp stamp)
     {
-        (dot, stamp) = (default, default);
         IGossipAction[] action = [Binding.Action(edit.Text, edit.Marks)];
-        if (!store.CanDispatch(action, out var cause)) return cause;
-        var given = stamp = Binding.Undo?.Dispatch(action, continues ? TimeSpan.MaxValue : TypingPause) ?? store.Dispatch(action);
+        var (given, refusal) = Binding.Undo?.Write(_ => action, continues ? TimeSpan.MaxValue : TypingPause, mustTakeEffect: true)
+            ?? store.Driver.Write(ActionGroup.KindIndex, store.Driver.JoinSynchronous(action), mustTakeEffect: true);
+        (dot, stamp) = (default, given);
+        if (refusal is not null) return refusal;
 
         // The update is nearly always the last. If it is not found, as when it has just moved to a new source, any dot that is not in use
         // will do: the next patch replaces these characters by equal ones.

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 namespace Scuttlegen.Encryption;
 
 /// <summary>Encrypts and decrypts with the keys of a ring. Uses XChaCha20-Poly1305 from libsodium.</summary>
-internal sealed class RingCipher : IRoomCipher, IInPlaceCipher
+internal sealed class RingCipher : IRoomCipher
 {
     private readonly RoomKeyRing _ring;
 

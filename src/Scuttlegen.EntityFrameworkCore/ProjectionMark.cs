@@ -16,7 +16,7 @@ public record ProjectionMark(string Projection, string Room, long Updates, Guid 
     /// <summary>How many updates are behind the rows.</summary>
     public virtual long Updates { get; init; } = Updates;
 
-    /// <summary>Changes with each write, so that two writers cannot overwrite each other.</summary>
+    /// <summary>Changes with each write, so that two writers cannot overwrite each other. It also identifies the room.</summary>
     public virtual Guid Token { get; init; } = Token;
 
     internal static IQueryable<ProjectionMark> In(DbContext database, IReadOnlyList<string> names) =>

@@ -39,9 +39,9 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
         return _isRevoked = true;
     }
 
-    public async Task WriteAsync(TState state, long updates, bool isResumed, IServiceProvider services, CancellationToken cancellationToken)
+    public async Task WriteAsync(TState state, ProjectionPoint point, IServiceProvider services, CancellationToken cancellationToken)
     {
-        var known = !Interlocked.Exchange(ref _isRevoked, false) && updates > _updates ? _stored : null;
+        var known = !Interlocked.Exchange(ref _isRevoked, false) && point.Updates > _updates ? _stored : null;
 
         // If the answer to a commit is lost, nobody knows what the database holds.
         _stored = null;
@@ -49,32 +49,32 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
         var database = tables.Open(services);
         var layout = tables.LayoutOf(database);
         if (known is not null && FindChanges(layout, known, state) is { } changes
-            && await TrySaveAsync(new BatchWriter(database, known, cancellationToken), known, changes, updates).ConfigureAwait(false))
+            && await TrySaveAsync(new BatchWriter(database, known, cancellationToken), known, changes, point).ConfigureAwait(false))
         {
             _written = new(state);
-            Finish(known, updates, problems: []);
+            Finish(known, point.Updates, problems: []);
             return;
         }
 
         var wanted = layout.Project(room, state, known?.Rows.Count ?? 0);
         wanted.Problems.AddRange(layout.Faults.Except(tables.FaultsAtStart).Select(static fault => new Problem(fault.Value)));
         var stored = known ?? await ReadMarksAsync(database, layout.Marks, cancellationToken).ConfigureAwait(false);
-        if (!isResumed) CheckNotBehind(stored, updates);
+        if (!point.IsResumed) await MarkCheck.CheckAsync(database, stored, point, cancellationToken).ConfigureAwait(false);
         try
         {
             await stored.ReadAsync(database, wanted, cancellationToken).ConfigureAwait(false);
-            await SaveAsync(new BatchWriter(database, stored, cancellationToken), stored, wanted.Rows, updates).ConfigureAwait(false);
+            await SaveAsync(new BatchWriter(database, stored, cancellationToken), stored, wanted.Rows, point).ConfigureAwait(false);
         }
         catch (DbUpdateException failure) when (stored.IsOld && Refusal.IsCause(failure))
         {
             // A mark or a row is not as remembered.
-            await WriteAsync(state, updates, isResumed, services, cancellationToken).ConfigureAwait(false);
+            await WriteAsync(state, point, services, cancellationToken).ConfigureAwait(false);
             return;
         }
 
         wanted.Problems.AddRange(_refused.Select(static row => new Problem($"{row.Key} is set aside: It was refused.", row.Value.Cause)));
         _written = layout.HasDifferences && wanted.AreIndependent ? new(state) : null;
-        Finish(stored, updates, wanted.Problems);
+        Finish(stored, point.Updates, wanted.Problems);
     }
 
     private void Finish(StoredRows stored, long updates, List<Problem> problems)
@@ -94,7 +94,7 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
         foreach (var table in layout.Tables.Keys) none.Add(table, []);
         var stored = await ReadMarksAsync(database, layout.Marks, cancellationToken).ConfigureAwait(false);
         await stored.ReadAsync(database, none, cancellationToken).ConfigureAwait(false);
-        await SaveAsync(new BatchWriter(database, stored, cancellationToken), stored, none.Rows, updates: 0).ConfigureAwait(false);
+        await SaveAsync(new BatchWriter(database, stored, cancellationToken), stored, none.Rows, new(Updates: 0)).ConfigureAwait(false);
         none.Problems.AddRange(_refused.Select(static row => new Problem($"{row.Key} cannot be deleted.", row.Value.Cause)));
         if (none.Problems.Count > 0) throw Report(none.Problems);
         database.ChangeTracker.Clear();
@@ -119,24 +119,14 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
         return await StoredRows.ReadMarksAsync(database, room, names, cancellationToken).ConfigureAwait(false);
     }
 
-    private void CheckNotBehind(StoredRows stored, long updates)
-    {
-        if (stored.Marks.FirstOrDefault(mark => mark.Updates > updates) is not { } ahead) return;
-        var owner = room.Length == 0 ? "store" : $"room '{room}'";
-        var remedy = room.Length == 0 ? "Set Updates to 0 in the table ProjectionMark" : "Call ResumeAsync of the host";
-        throw new InvalidOperationException(
-            $"The {owner} has {updates} updates, but its rows of '{ahead.Projection}' come from {ahead.Updates}. The rows stay "
-            + $"until it has caught up. {remedy} if the updates are lost.");
-    }
-
     private List<Change>? FindChanges(ProjectedTables<TState>.Layout layout, StoredRows stored, TState state) => _written is { } old
         ? stored.FindChanges(layout.ProjectDiffering(room, old.Value!, state), layout.ProjectDiffering(room, state, old.Value!))
         : null;
 
     /// <summary>Saves changes that were found without comparing all rows. If that fails, the full comparison finds the cause.</summary>
-    private static async Task<bool> TrySaveAsync(BatchWriter writer, StoredRows stored, List<Change> changes, long updates)
+    private static async Task<bool> TrySaveAsync(BatchWriter writer, StoredRows stored, List<Change> changes, ProjectionPoint point)
     {
-        var marks = stored.NextMarks(updates, (table, _) => changes.Exists(change => change.Row.Type.Table == table.Root));
+        var marks = stored.NextMarks(point, (table, _) => changes.Exists(change => change.Row.Type.Table == table.Root));
         try
         {
             return changes.Count == 0 || await writer.TrySaveAtOnceAsync(changes, marks).ConfigureAwait(false);
@@ -147,7 +137,7 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
         }
     }
 
-    private async Task SaveAsync(BatchWriter writer, StoredRows stored, HashSet<Row> wanted, long updates)
+    private async Task SaveAsync(BatchWriter writer, StoredRows stored, HashSet<Row> wanted, ProjectionPoint point)
     {
         var changes = Change.Between(stored.Rows, wanted);
         List<Refusal> refused = [];
@@ -160,11 +150,12 @@ internal sealed class TableProjection<TState>(ProjectedTables<TState> tables, st
 
         // An earlier opening of the room may still be about to write an older state. New marks refuse that, even if no row changes.
         var isOpening = !stored.IsOld && room.Length > 0;
-        var marks = stored.NextMarks(updates, (table, marked) =>
-            marked > updates || (isOpening && marked < updates) || changes.Exists(change => change.Row.Type.Table == table.Root));
+        var marks = stored.NextMarks(point, (table, marked) =>
+            point.IsResumed || marked > point.Updates || (isOpening && marked < point.Updates)
+            || changes.Exists(change => change.Row.Type.Table == table.Root));
         if (marks.Count > 0 && (changes.Exists(WasRefused) || !await writer.TrySaveAtOnceAsync(changes, marks).ConfigureAwait(false)))
         {
-            marks = stored.NextMarks(updates, static (_, _) => true);
+            marks = stored.NextMarks(point, static (_, _) => true);
             refused = await writer.InTransactionAsync(marks, new StepwiseWriter(writer, wanted).WriteAsync).ConfigureAwait(false);
             _writesUntilRetry = refused.Count / RetriesPerWrite;
         }

@@ -67,7 +67,7 @@ public sealed class GossipGenerator : IIncrementalGenerator
         {
             Add(output, binding.Store.Declaration.HintName + StoreSuffix, StoreEmitter.Emit(binding));
             if (binding.Store.DispatchClass is not null)
-                Add(output, binding.Store.Declaration.HintName + DispatchSuffix, GenericDispatchEmitter.EmitExtensions(binding));
+                Add(output, binding.Store.Declaration.HintName + DispatchSuffix, DispatchEmitter.EmitExtensions(binding));
         });
         RetiredKindOutputs.Register(context, shapes);
         var rights = declared.SelectMany(static (all, _) => all.LateRights);
@@ -82,12 +82,8 @@ public sealed class GossipGenerator : IIncrementalGenerator
             Add(output, state.Declaration.HintName + version + StateSuffix, StateEmitter.Emit(state));
         });
 
-        // 5. The registration depends on the store and on helpers of its name, so that it stays while actions come and go.
-        var registrations = stores
-            .SelectMany(static (bound, _) => Registrations.Of(bound))
-            .Combine(context.CompilationProvider)
-            .Select(static (pair, token) => Registrations.WithOwnHelpers(pair.Left, pair.Right, token))
-            .WithTrackingName(TrackingNames.Registrations);
+        // 5. The registration depends on the store alone, so that it stays while actions come and go.
+        var registrations = stores.SelectMany(static (bound, _) => Registrations.Of(bound)).WithTrackingName(TrackingNames.Registrations);
         context.RegisterSourceOutput(registrations, static (output, registration) =>
             Add(output, registration.HintName + RegistrationSuffix, RegistrationEmitter.Emit(registration)));
 
@@ -113,6 +109,9 @@ public sealed class GossipGenerator : IIncrementalGenerator
 
         // 10. Outlines of what has errors, so that one mistake gives one error.
         OutlineOutputs.Register(context, declared, stores);
+
+        // 11. In a web application, the JSON of CRDTs.
+        ResponseOutputs.Register(context);
     }
 
     /// <summary>Whether a file is one that this generator writes.</summary>

@@ -51,7 +51,7 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
             start.RegisterSymbolAction(symbol => AnalyzeAction(symbol, contract, actions), SymbolKind.NamedType);
             start.RegisterAdditionalFileAction(file => AnalyzeFile(file, contract, actions));
             if (contract.Shipped is not null) start.RegisterCompilationEndAction(end => GrownKeys.Report(end, contract, actions));
-            if (contract.Shipped is { Stores.Count: > 0 } stores)
+            if (contract.Shipped is { } stores)
                 start.RegisterSymbolAction(symbol => AnalyzeSwitches(symbol, stores), SymbolKind.NamedType);
             if (contract.Shipped is { States.Count: > 0 } released)
             {
@@ -152,11 +152,11 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
                 if (line.IsRemoved || actions.Value.Declare(line.Kind) || contract.Unshipped?.Find(line.Kind) is { IsRemoved: true }) continue;
                 var text = ContractLines.PrintKind(line.Kind, line.Layout);
                 var (file, removal) = contract.TracksChanges
-                    ? (WireContract.UnshippedName, $"add the line {ContractLines.Removed}{text} to {WireContract.UnshippedName}")
-                    : (WireContract.ShippedName, $"write {ContractLines.Removed} in front of this line");
+                    ? (WireContract.UnshippedName, $"add the line {ContractEntry.Removed}{text} to {WireContract.UnshippedName}")
+                    : (WireContract.ShippedName, $"write {ContractEntry.Removed} in front of this line");
                 context.ReportDiagnostic(Diagnostic.Create(
                     ContractDescriptors.UndeclaredKind, shipped.LocationOf(line.Span),
-                    Properties(line.Kind, ContractLines.Removed + text).Add(FixProperties.File, file),
+                    Properties(line.Kind, ContractEntry.Removed + text).Add(FixProperties.File, file),
                     line.Kind, WayBack(line, contract, actions.Value), removal));
             }
         }
@@ -180,7 +180,8 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
     {
         var findings = Findings.For(context.Compilation);
         if (!findings.AreStoresSound) return;
-        foreach (var line in shipped.Stores.Where(line => !findings.Stores.Contains(line.Store)))
+        var missing = shipped.Stores.Where(line => !findings.Stores.Contains(line.Store));
+        foreach (var line in missing.GroupBy(static line => line.Store).Select(Enumerable.First))
         {
             context.ReportDiagnostic(Diagnostic.Create(
                 ContractDescriptors.RenamedStore, shipped.LocationOf(line.Span), line.Store, ContractText.Quote(line.Store)));
@@ -196,8 +197,16 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
             if (!SymbolEqualityComparer.Default.Equals(symbol, context.Symbol)) continue;
             foreach (var off in shipped.SwitchedOff(store.StoreName, findings))
             {
-                context.ReportDiagnostic(Diagnostic.Create(
-                    ContractDescriptors.SwitchedOff, Attributes.LocationOf(attribute), store.StoreName, off.Name, off.Consequence));
+                var release = $"with {off.Name}, which cannot be switched off, because {off.Consequence}";
+                ReportSwitch(store, release, $"set {off.Name} = true again", properties: null);
+            }
+
+            if (shipped.IsOrderUnchosen(store))
+            {
+                const string Advice = "set OrdersByClock = true, so that the later of two edits wins, and upgrade all peers, "
+                    + "because older ones take no updates of this build; or set OrdersByClock = false, which changes nothing";
+                var properties = ImmutableDictionary<string, string?>.Empty.Add("Unchosen", StoreSwitch.Clock.Name);
+                ReportSwitch(store, "without a line for OrdersByClock, which is on by default", Advice, properties);
             }
 
             foreach (var table in store.Tables)
@@ -207,6 +216,10 @@ public sealed class WireContractAnalyzer : DiagnosticAnalyzer
                     Descriptors.ChangedTableRules, Attributes.LocationOf(attribute), table.Slice, released, table.Rules));
             }
         }
+
+        void ReportSwitch(StoreModel store, string release, string advice, ImmutableDictionary<string, string?>? properties) =>
+            context.ReportDiagnostic(Diagnostic.Create(
+                ContractDescriptors.SwitchedOff, Attributes.LocationOf(attribute), properties, store.StoreName, release, advice));
     }
 
     /// <summary>How the kind comes to life again: by the name of the action that seems to be the same under another.</summary>

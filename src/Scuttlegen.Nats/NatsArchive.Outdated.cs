@@ -34,8 +34,8 @@ internal sealed partial class NatsArchive
             var recordParts = parts.Count(part => !_subjects.IsSnapshot(part.Subject));
             var record = await ReadRecordAsync(stream, upload, recordParts, cancel).ConfigureAwait(false);
 
-            // 0.9.0 names the former size in the id of an upload whose parts are not full.
-            int[] likelyPartBytes = [_maxFrameBytes, _formerFrameBytes, parts.Max(static part => part.Size)];
+            // The server of the other peer may have another max_payload.
+            int[] likelyPartBytes = [_maxFrameBytes, parts.Max(static part => part.Size)];
             return likelyPartBytes.Any(partBytes => CutUpload.Replaces(upload, record.Span, partBytes, cut.Position));
         }
     }

@@ -42,7 +42,7 @@ internal sealed partial class NatsArchive : IArchive
 
     // What the stream allowed at the last look.
     private bool _keepsHistory;
-    private int _maxFrameBytes, _formerFrameBytes;
+    private int _maxFrameBytes;
 
     // Belongs to the connection of the present call. AskAsync sets it.
     private volatile ArchiveRequests _requests = null!;
@@ -71,8 +71,7 @@ internal sealed partial class NatsArchive : IArchive
             var config = stream.Info.Config;
             NoteSize(stream);
             _keepsHistory = config.DenyDelete || config.DenyPurge;
-            _maxFrameBytes = MaxFrameBytes(session, config, MostFrameBytes);
-            _formerFrameBytes = MaxFrameBytes(session, config, ArchiveRequests.LargestMessage);
+            _maxFrameBytes = MaxFrameBytes(session, config);
             var hasSecondStream = _secondStream.HasFound;
             if (_secondStream.HasStarted) _secondStream.Start(jetStream.Connection);
             var risk = hasSecondStream ? ArchiveErrors.SecondStream(_subjects) : ArchiveStream.FindRisk(config, _subjects);
@@ -92,6 +91,7 @@ internal sealed partial class NatsArchive : IArchive
             return new ArchiveContent(position, [.. ends.Select(_subjects.Read).OfType<ArchiveEntryInfo>()])
             {
                 IsComplete = isComplete,
+                Time = stream.Info.Ts == default ? null : stream.Info.Ts,
                 KeepsHistory = _keepsHistory,
                 MaxFrameBytes = _maxFrameBytes,
                 Cut = _cut.Record,
@@ -286,9 +286,9 @@ internal sealed partial class NatsArchive : IArchive
             });
     }
 
-    private static int MaxFrameBytes(NatsSession session, StreamConfig config, int limit)
+    private static int MaxFrameBytes(NatsSession session, StreamConfig config)
     {
-        var most = Math.Min(limit, session.MaxFrameBytes);
+        var most = Math.Min(MostFrameBytes, session.MaxFrameBytes);
         return (config.MaxMsgSize > 0 ? Math.Min(most, config.MaxMsgSize) : most) - HeaderBytes;
     }
 

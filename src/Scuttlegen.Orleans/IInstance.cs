@@ -6,8 +6,8 @@ using Orleans.Services;
 namespace Scuttlegen.Rooms;
 
 /// <summary>
-/// What instances ask of each other: the members of <see cref="IRoomRouter{TState}"/>, and <see cref="DeliverAsync"/>. Two versions run
-/// together during an upgrade, so a released method never changes.
+/// What instances ask of each other: the members of <see cref="IRoomRouter{TState}"/>, and <see cref="DeliverAsync"/>. Two builds of an
+/// application run together during its upgrade. So a changed method needs a new alias: Orleans refuses a call with an unknown one.
 /// </summary>
 [Alias("Scuttlegen.Instance")]
 internal interface IInstance : IGrainService
@@ -28,12 +28,6 @@ internal interface IInstance : IGrainService
 
     [Alias("Read")]
     Task<byte[]> ReadAsync(string room, CancellationToken cancellationToken);
-
-    /// <summary>Only instances of 0.9.0 call this, during a rolling upgrade.</summary>
-    [Alias("Dispatch")]
-    [ResponseTimeout(Patient)]
-    Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchAsync(
-        string room, string kind, byte[] action, CancellationToken cancellationToken);
 
     [Alias("DispatchGroup")]
     [ResponseTimeout(Patient)]

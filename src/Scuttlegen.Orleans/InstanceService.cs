@@ -45,10 +45,6 @@ internal sealed class InstanceService<TState>(
     public Task<byte[]> ReadAsync(string room, CancellationToken cancellationToken) =>
         RunAsync(async () => _codec.WriteState(await local.ReadAsync(room, cancellationToken)), cancellationToken);
 
-    public Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchAsync(
-        string room, string kind, byte[] action, CancellationToken cancellationToken) =>
-        DispatchGroupAsync(room, [(kind, action)], alias: null, cancellationToken);
-
     public Task<(int Reason, string? Kind, string? DecidedBy, string? Detail)?> DispatchGroupAsync(
         string room, (string Kind, byte[] Bytes)[] actions, byte[]? alias, CancellationToken cancellationToken) =>
         RunAsync<(int, string?, string?, string?)?>(

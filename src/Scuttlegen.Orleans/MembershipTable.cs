@@ -17,46 +17,67 @@ internal sealed class MembershipTable(Database database, string cluster) : IMemb
     private const string ClusterOfRow = "coalesce(substring(host_name FROM ' (.*)'), '')";
 
     /// <summary>The host has created the tables. Two clusters would take rooms from each other, and miss each other's removals.</summary>
-    public async Task InitializeMembershipTable(bool tryInitTableVersion)
+    public async Task InitializeMembershipTableAsync(bool tryInitTableVersion, CancellationToken cancellationToken)
     {
         var others = await database.QueryAsync(
             $"SELECT {ClusterOfRow} FROM silo WHERE {ClusterOfRow} <> @0 AND status <> @1 AND alive_at > now() - interval '2 minutes'",
             static row => row.GetString(0),
             cluster,
-            (int)SiloStatus.Dead).ConfigureAwait(false);
+            (int)SiloStatus.Dead).WaitAsync(cancellationToken).ConfigureAwait(false);
         if (others is not [var other, ..]) return;
         throw new InvalidOperationException(
             $"Instances with the ClusterId '{other}' have served these rooms in the last two minutes, but this one has '{cluster}'. "
             + "Give it their ClusterId or another schema, or stop them first.");
     }
 
-    public Task DeleteMembershipTableEntries(string clusterId) =>
-        database.ExecuteAsync($"DELETE FROM silo WHERE {ClusterOfRow} = @0", clusterId);
+    public Task DeleteMembershipTableEntriesAsync(string clusterId, CancellationToken cancellationToken) =>
+        database.ExecuteAsync($"DELETE FROM silo WHERE {ClusterOfRow} = @0", clusterId).WaitAsync(cancellationToken);
 
-    public Task CleanupDefunctSiloEntries(DateTimeOffset beforeDate) => database.ExecuteAsync(
+    public Task CleanupDefunctSiloEntriesAsync(DateTimeOffset beforeDate, CancellationToken cancellationToken) => database.ExecuteAsync(
         "DELETE FROM silo WHERE status = @0 AND greatest(started_at, alive_at) < @1 AND @1 > ALL (suspected_at)",
         (int)SiloStatus.Dead,
-        beforeDate.UtcDateTime);
+        beforeDate.UtcDateTime).WaitAsync(cancellationToken);
 
-    public Task<MembershipTableData> ReadRow(SiloAddress key) => ReadAsync("address = @1", key.ToParsableString());
+    public Task<MembershipTableData> ReadRowAsync(SiloAddress key, CancellationToken cancellationToken) =>
+        ReadAsync("address = @1", key.ToParsableString()).WaitAsync(cancellationToken);
 
-    public Task<MembershipTableData> ReadAll() => ReadAsync("true");
+    public Task<MembershipTableData> ReadAllAsync(CancellationToken cancellationToken) => ReadAsync("true").WaitAsync(cancellationToken);
 
-    public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion) => WriteAsync(
+    public Task<bool> InsertRowAsync(MembershipEntry entry, TableVersion tableVersion, CancellationToken cancellationToken) => WriteAsync(
         $"WITH raised AS ({Raise} AND NOT {Exists} RETURNING 1) INSERT INTO silo SELECT @2, @3, @4, @5, @6, @7, @8, @9, @10 FROM raised",
         entry,
-        tableVersion);
+        tableVersion).WaitAsync(cancellationToken);
 
-    public Task<bool> UpdateRow(MembershipEntry entry, string etag, TableVersion tableVersion) => WriteAsync(
+    public Task<bool> UpdateRowAsync(
+        MembershipEntry entry, string etag, TableVersion tableVersion, CancellationToken cancellationToken) => WriteAsync(
         $"""
         WITH raised AS ({Raise} AND {Exists} RETURNING 1)
         UPDATE silo SET status = @3, alive_at = greatest(alive_at, @8), suspected_by = @9, suspected_at = @10 FROM raised WHERE address = @2
         """,
         entry,
-        tableVersion);
+        tableVersion).WaitAsync(cancellationToken);
 
-    public Task UpdateIAmAlive(MembershipEntry entry) => database.ExecuteAsync(
-        "UPDATE silo SET alive_at = @1 WHERE address = @0", entry.SiloAddress.ToParsableString(), InUtc(entry.IAmAliveTime));
+    public Task UpdateIAmAliveAsync(MembershipEntry entry, CancellationToken cancellationToken) => database.ExecuteAsync(
+        "UPDATE silo SET alive_at = @1 WHERE address = @0", entry.SiloAddress.ToParsableString(), InUtc(entry.IAmAliveTime))
+        .WaitAsync(cancellationToken);
+
+    // The interface still requires its obsolete methods.
+    Task IMembershipTable.InitializeMembershipTable(bool tryInit) => InitializeMembershipTableAsync(tryInit, default);
+
+    Task IMembershipTable.DeleteMembershipTableEntries(string clusterId) => DeleteMembershipTableEntriesAsync(clusterId, default);
+
+    Task IMembershipTable.CleanupDefunctSiloEntries(DateTimeOffset beforeDate) => CleanupDefunctSiloEntriesAsync(beforeDate, default);
+
+    Task<MembershipTableData> IMembershipTable.ReadRow(SiloAddress key) => ReadRowAsync(key, default);
+
+    Task<MembershipTableData> IMembershipTable.ReadAll() => ReadAllAsync(default);
+
+    Task<bool> IMembershipTable.InsertRow(MembershipEntry entry, TableVersion version) => InsertRowAsync(entry, version, default);
+
+    Task<bool> IMembershipTable.UpdateRow(MembershipEntry entry, string etag, TableVersion version) =>
+        UpdateRowAsync(entry, etag, version, default);
+
+    Task IMembershipTable.UpdateIAmAlive(MembershipEntry entry) => UpdateIAmAliveAsync(entry, default);
 
     private static DateTime InUtc(DateTime time) => DateTime.SpecifyKind(time, DateTimeKind.Utc);
 

@@ -18,8 +18,8 @@ public static class OrleansExtensions
     /// options. Otherwise the application becomes a silo, in one cluster with all others that use the same schema of <c>UsePostgres</c>.
     /// </summary>
     /// <remarks>
-    /// Instances trust each other, and their port asks for no sign-in: keep it in a private network. All need the same key. Orleans ends
-    /// a process that the others have given up, so let something restart it.
+    /// All instances need the same key, and prove that to each other with TLS. A silo of the application keeps its own protection. Orleans
+    /// ends a process that the others have given up, so let something restart it.
     /// </remarks>
     /// <typeparam name="TState">The state of a room.</typeparam>
     /// <param name="rooms">The host.</param>
@@ -61,6 +61,14 @@ public static class OrleansExtensions
 
         // Orleans waits three times this long for an instance that hangs with open connections. Its default is 20 seconds.
         Default<ClusterMembershipOptions>(static membership => membership.MaxProbeTimeout = TimeSpan.FromSeconds(6));
+
+        services.AddOptions<SiloConnectionOptions>().Configure<HostParts<TState>>((connections, host) =>
+        {
+            if (FindClustering(services) != clustering) return;
+            var tls = InstanceTls.CreateOptions(host);
+            connections.ConfigureSiloInboundConnection(inbound => inbound.UseServerTls(tls));
+            connections.ConfigureSiloOutboundConnection(outbound => outbound.UseClientTls(tls));
+        });
 
         void Default<T>(Action<T> set)
             where T : class => services.Insert(0, ServiceDescriptor.Singleton<IConfigureOptions<T>>(

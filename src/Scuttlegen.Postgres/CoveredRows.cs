@@ -5,7 +5,8 @@ namespace Scuttlegen.Rooms;
 
 /// <summary>
 /// Notes up to which number a cut covers all batches, so that neither an opening nor the next cut scans the kept history. The note is a
-/// local value with a key that no store can use. It names its cut, because a log that 0.3.0 has cut may hold an outdated note.
+/// local value with a key that no store can use. It names its cut: a stored log may hold the note of an earlier cut, because
+/// 0.3.0 has replaced cuts without their notes. Such a note would hide batches, so it is ignored until the next cut replaces it.
 /// </summary>
 internal static class CoveredRows
 {

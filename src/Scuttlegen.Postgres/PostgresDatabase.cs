@@ -43,6 +43,8 @@ internal sealed class PostgresDatabase : Database
 
     public override bool StoresVersions => true;
 
+    public override bool CanBeShared => true;
+
     public override string RoomVersion => "coalesce((SELECT version FROM log WHERE log.room = room.name), room.version)";
 
     public GroupCommit Commits { get; }

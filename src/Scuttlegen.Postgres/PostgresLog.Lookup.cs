@@ -6,8 +6,8 @@ namespace Scuttlegen.Rooms;
 
 /// <content>
 /// Lets a room leave old batches in the database. The local value with the empty key notes a place. Unless batches were deleted since,
-/// the hash of the saved state follows, and the number of the last batch up to that place. That number reveals an outdated note in a
-/// log in which 0.3.0 has used the numbers of deleted batches again.
+/// the hash of the saved state follows, and the number of the last batch up to that place. A stored log may hold an outdated note,
+/// because 0.3.0 has used the numbers of deleted batches again. That number reveals such a note, and the room then reads all batches.
 /// </content>
 internal sealed partial class PostgresLog : IBatchLookup
 {

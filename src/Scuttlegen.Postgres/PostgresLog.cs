@@ -13,7 +13,7 @@ namespace Scuttlegen.Rooms;
 /// <param name="epoch">The number of this opening.</param>
 /// <param name="lost">Called if this opening may no longer write.</param>
 internal sealed partial class PostgresLog(PostgresDatabase database, string room, long epoch, Action<Exception> lost)
-    : IFeedStorage, ICutStorage, ICopyAware, ISavedStates, IKeyValueStorage
+    : IFeedStorage, ICopyAware, ISavedStates
 {
     private const int BatchesPerRead = 256;
 
@@ -167,6 +167,17 @@ internal sealed partial class PostgresLog(PostgresDatabase database, string room
         var cause = new IOException($"The room '{room}' was opened elsewhere, or the database has lost some of its writes.");
         lost(cause);
         return cause;
+    }
+
+    public async ValueTask DeleteAsync(CancellationToken cancellationToken = default)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (database.OpenLogs.ContainsKey(room)) throw new IOException($"The log of the room '{room}' is open, so it cannot be deleted.");
+        await database.InTransactionAsync([room], async connection =>
+        {
+            await database.DeleteLogAsync(connection, room).ConfigureAwait(false);
+            return true;
+        }).ConfigureAwait(false);
     }
 
     public ValueTask DisposeAsync()

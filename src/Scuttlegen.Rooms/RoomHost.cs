@@ -65,7 +65,8 @@ public sealed partial class RoomHost<TState>
         while (await Task.Run(() => Parts.Rooms.FindNamesAsync(after, NamesPerQuery), cancellationToken).ConfigureAwait(false)
             is [_, ..] names)
         {
-            foreach (var name in names) yield return name;
+            var foreign = await Parts.Claim.FindForeignAsync(names).ConfigureAwait(false);
+            foreach (var name in names.Except(foreign)) yield return name;
             after = names[^1];
         }
     }

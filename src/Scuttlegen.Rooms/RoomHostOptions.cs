@@ -6,12 +6,14 @@ namespace Scuttlegen.Rooms;
 /// <summary>The limits of a host of rooms. Set them with <c>Configure</c> after <c>AddRooms</c>, in code or from configuration.</summary>
 public sealed record RoomHostOptions
 {
+    internal const long DefaultMaxStateBytes = 256 << 20;
+
     private long? _bytesPerSecondPerPerson;
 
     /// <summary>
     /// Whether devices start from a recent snapshot, so that an old room opens as fast as a new one with the same state. The host then
-    /// compacts each log by itself, and sends a device only the accepted updates of others. <see cref="Store{TState}.History"/> begins at
-    /// the last checkpoint. The store needs an authority, access control and a <c>StateVersion</c>. Default <see langword="false"/>.
+    /// compacts each log by itself, which cannot be undone. <see cref="Store{TState}.History"/> begins at the last checkpoint. The
+    /// store needs an authority, access control and a <c>StateVersion</c>. Default <see langword="false"/>.
     /// </summary>
     public bool Checkpoints { get; init; }
 
@@ -31,9 +33,9 @@ public sealed record RoomHostOptions
     /// <summary>
     /// Whether a decision rejects its update if the database refuses the data: by a unique index, a foreign key, a check constraint,
     /// <c>NOT NULL</c>, or a value that does not fit its column. <see cref="RoomsBuilder{TState}.RejectRefusedData"/> adds a reason.
-    /// Default <see langword="false"/> (the update stays pending, and is tried again).
+    /// Default <see langword="true"/>. If it is off, the update stays pending, and is tried again.
     /// </summary>
-    public bool RejectRefusedData { get; init; }
+    public bool RejectRefusedData { get; init; } = true;
 
     /// <summary>
     /// The addresses at which devices reach the host, such as <c>https://sites.example</c>. Set them if a proxy changes the header
@@ -77,10 +79,10 @@ public sealed record RoomHostOptions
 
     /// <summary>
     /// The size of a room's encoded state beyond which the room is full. It then rejects the updates of devices that make the state larger.
-    /// In memory, a state takes several times as much. The store needs an authority and a <c>StateVersion</c>. Default
-    /// <see langword="null"/> (no limit).
+    /// In memory, a state takes several times as much. Only a store with an authority and a <c>StateVersion</c> has this limit.
+    /// Default 256 MiB; <see langword="null"/> for no limit.
     /// </summary>
-    public long? MaxStateBytes { get; init; }
+    public long? MaxStateBytes { get; init; } = DefaultMaxStateBytes;
 
     /// <summary>
     /// How many bytes may wait for all connections of one instance together. Beyond that, a device that is behind gets nothing until it
@@ -106,9 +108,9 @@ public sealed record RoomHostOptions
     /// <summary>
     /// How long an effect waits for an attachment, from the moment in which its action was accepted. After that, a file that has not
     /// arrived counts as <see cref="Attachments.AttachmentUnavailableReason.Refused"/> in that call, so that the handler can go on without
-    /// it. Its device may still upload it. Default <see langword="null"/> (for ever).
+    /// it. Its device may still upload it. Default 7 days; <see langword="null"/> for ever.
     /// </summary>
-    public TimeSpan? MaxFileWait { get; init; }
+    public TimeSpan? MaxFileWait { get; init; } = TimeSpan.FromDays(7);
 
     /// <summary>The public addresses, as a browser writes them into the header <c>Origin</c>.</summary>
     internal IEnumerable<string> ListOrigins() => PublicAddresses.Select(static address => new Uri(address))

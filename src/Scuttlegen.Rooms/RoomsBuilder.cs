@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Data.Common;
 using System.Security.Claims;
 using Microsoft.Extensions.Configuration;
@@ -227,7 +226,7 @@ public sealed class RoomsBuilder<TState>
         return this;
     }
 
-    /// <summary>Switches <see cref="RoomHostOptions.RejectRefusedData"/> on, and chooses the reasons of these rejections.</summary>
+    /// <summary>Chooses the reasons for the rejections of <see cref="RoomHostOptions.RejectRefusedData"/>.</summary>
     /// <param name="explain">
     /// Gets the action whose handler has run last, and the provider's exception. Returns the reason that the author gets, or
     /// <see langword="null"/> for none. If it throws, the update stays pending. A second call replaces it.
@@ -236,24 +235,8 @@ public sealed class RoomsBuilder<TState>
     {
         ArgumentNullException.ThrowIfNull(explain);
         Settings.Duties.ExplainRefusal = explain;
-        return Configure(static o => o with { RejectRefusedData = true });
+        return this;
     }
-
-    /// <summary>
-    /// Sets the options that release 0.5.0 recommends, and that cannot be defaults because earlier programs rely on other behaviour:
-    /// <see cref="RoomHostOptions.Checkpoints"/>, a <see cref="RoomHostOptions.KeepHistory"/> of 90 days, a
-    /// <see cref="RoomHostOptions.MaxStateBytes"/> of 16 MiB, a <see cref="RoomHostOptions.MaxFileWait"/> of seven days, and
-    /// <see cref="RoomHostOptions.RejectRefusedData"/>. Later releases do not change them. Call <c>Configure</c> afterwards to override
-    /// one. The store needs an authority, access control and a <c>StateVersion</c>.
-    /// </summary>
-    public RoomsBuilder<TState> UsePreset05() => Configure(static o => o with
-    {
-        Checkpoints = true,
-        KeepHistory = TimeSpan.FromDays(90),
-        MaxStateBytes = 16 << 20,
-        MaxFileWait = TimeSpan.FromDays(7),
-        RejectRefusedData = true,
-    });
 
     /// <summary>Changes the host's options, as in <c>o => o with { MaxOpenRooms = 5000 }</c>.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is not allowed. The message names the option.</exception>
@@ -289,8 +272,7 @@ public sealed class RoomsBuilder<TState>
     /// <summary>Adds a projection. For tables, use <c>Project</c> of the package <c>Scuttlegen.EntityFrameworkCore</c>.</summary>
     /// <param name="build">Identifies the projection and its code. If it changes, the host slowly opens and projects all rooms.</param>
     /// <param name="create">Gets the name of a room that opens.</param>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public RoomsBuilder<TState> AddProjection(string build, Func<string, IRoomProjection<TState>> create)
+    internal RoomsBuilder<TState> AddProjection(string build, Func<string, IRoomProjection<TState>> create)
     {
         ArgumentNullException.ThrowIfNull(build);
         ArgumentNullException.ThrowIfNull(create);

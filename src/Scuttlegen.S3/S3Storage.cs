@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Globalization;
+using System.Net;
 using System.Text;
 using Amazon.S3;
 using Amazon.S3.Model;
@@ -10,9 +11,10 @@ namespace Scuttlegen.S3;
 /// <summary>Keeps each value in an object of an Amazon S3 bucket, or of a compatible server. Pass it to <c>UseAttachments</c>.</summary>
 /// <remarks>
 /// <para>
-/// The client needs the permissions <c>s3:GetObject</c>, <c>s3:PutObject</c>, <c>s3:DeleteObject</c> and <c>s3:ListBucket</c>. Retries and
-/// timeouts are the client's. Set its timeout, because a write that has begun cannot be cancelled. The server must show each write at once
-/// in reads and listings, and decides how durable it is.
+/// The client needs the permissions <c>s3:GetObject</c>, <c>s3:PutObject</c>, <c>s3:DeleteObject</c> and <c>s3:ListBucket</c>. In a
+/// bucket with versions it also needs <c>s3:ListBucketVersions</c> and <c>s3:DeleteObjectVersion</c>, because deleting a value deletes
+/// them. Retries and timeouts are the client's. If it has no timeout, a call fails after 100 seconds without an answer. The server must
+/// show each write at once in reads and listings, and decides how durable it is.
 /// </para>
 /// <para>
 /// An object's name is the prefix and the key. Characters that servers may treat specially are percent-encoded; the keys of attachments
@@ -24,7 +26,7 @@ public sealed class S3Storage : IKeyValueStorage
     // Servers take a name that ends with a slash for a folder, so this is appended to it. No encoded key contains it.
     private const string EndMark = "~";
 
-    private static readonly TimeSpan DefaultBodyTimeout = TimeSpan.FromSeconds(100);
+    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(100);
 
     private readonly IAmazonS3 _client;
     private readonly string _bucket, _prefix;
@@ -45,6 +47,12 @@ public sealed class S3Storage : IKeyValueStorage
         (_client, _bucket, _prefix) = (client, bucket, keyPrefix);
     }
 
+    /// <summary>The clock of the deadlines.</summary>
+    internal TimeProvider Time { get; init; } = TimeProvider.System;
+
+    // By default, the client waits for 24 days.
+    private TimeSpan? TimeoutOfClient => _client.Config?.Timeout is { TotalDays: > 0 and < 1 } limit ? limit : null;
+
     /// <inheritdoc/>
     public async ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default)
     {
@@ -60,7 +68,8 @@ public sealed class S3Storage : IKeyValueStorage
         var name = NameOf(key);
         try
         {
-            using var response = await _client.GetObjectAsync(_bucket, name, cancellationToken).ConfigureAwait(false);
+            using var response = await AskAsync(token => _client.GetObjectAsync(_bucket, name, token), cancellationToken)
+                .ConfigureAwait(false);
             if (response.ContentLength is < 0 or > IKeyValueStorage.MaxValueBytes)
                 throw new InvalidDataException("It has no length, or is longer than any value.");
             var length = (int)response.ContentLength;
@@ -68,7 +77,7 @@ public sealed class S3Storage : IKeyValueStorage
 
             // The client's timeout ends with the headers.
             using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            timeout.CancelAfter(_client.Config?.Timeout is { TotalDays: > 0 and < 1 } limit ? limit : DefaultBodyTimeout);
+            timeout.CancelAfter(TimeoutOfClient ?? DefaultTimeout);
 
             // Read to the end of the stream, where the SDK may compare a checksum.
             await response.ResponseStream.ReadExactlyAsync(destination[..length], timeout.Token).ConfigureAwait(false);
@@ -102,7 +111,7 @@ public sealed class S3Storage : IKeyValueStorage
             // Some servers lack signatures of chunks. A value is small enough to be signed as a whole.
             UseChunkEncoding = false,
         };
-        await ChangeAsync("written", name, () => _client.PutObjectAsync(request, CancellationToken.None)).ConfigureAwait(false);
+        await ChangeAsync("written", name, () => AskAsync(token => _client.PutObjectAsync(request, token))).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -110,7 +119,7 @@ public sealed class S3Storage : IKeyValueStorage
     {
         var name = NameOf(key);
         cancellationToken.ThrowIfCancellationRequested();
-        await ChangeAsync("deleted", name, () => _client.DeleteObjectAsync(_bucket, name, CancellationToken.None)).ConfigureAwait(false);
+        await ChangeAsync("deleted", name, () => DeleteAsync(name)).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -124,11 +133,13 @@ public sealed class S3Storage : IKeyValueStorage
         List<string> keys = [];
         try
         {
-            await foreach (var page in _client.Paginators.ListObjectsV2(request).Responses
-                .WithCancellation(cancellationToken).ConfigureAwait(false))
+            do
             {
+                var page = await AskAsync(token => _client.ListObjectsV2Async(request, token), cancellationToken).ConfigureAwait(false);
                 keys.AddRange((page.S3Objects ?? []).Select(found => KeyOf(found.Key)).OfType<string>());
+                request.ContinuationToken = page.NextContinuationToken;
             }
+            while (!string.IsNullOrEmpty(request.ContinuationToken));
         }
         catch (Exception failure) when (IsFailure(failure, cancellationToken))
         {
@@ -172,7 +183,61 @@ public sealed class S3Storage : IKeyValueStorage
         return isValid && NameOf(key) == name ? key : null;
     }
 
-    // A change is not cancelled: the server could still make it after the caller has made a later one.
+    private async Task<T> AskAsync<T>(Func<CancellationToken, Task<T>> ask, CancellationToken cancellationToken = default)
+    {
+        using var deadline = new CancellationTokenSource(TimeoutOfClient is null ? DefaultTimeout : Timeout.InfiniteTimeSpan, Time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        try
+        {
+            return await ask(either.Token).ConfigureAwait(false);
+        }
+        catch (OperationCanceledException silence) when (deadline.IsCancellationRequested)
+        {
+            throw new TimeoutException($"The server has not answered within {DefaultTimeout.TotalSeconds} seconds.", silence);
+        }
+    }
+
+    private async Task DeleteAsync(string name)
+    {
+        // A plain deletion would hide a versioned object. If its versions then could not be deleted, no later attempt would list it.
+        if (!await HasVersionAsync(name).ConfigureAwait(false))
+        {
+            var deleted = await AskAsync(token => _client.DeleteObjectAsync(_bucket, name, token)).ConfigureAwait(false);
+            if (deleted.DeleteMarker is not "true") return;
+        }
+
+        var versions = await ListVersionsAsync(name).ConfigureAwait(false);
+        foreach (var version in versions.OrderBy(static version => version.IsLatest == true))
+            await AskAsync(token => _client.DeleteObjectAsync(_bucket, name, version.VersionId, token)).ConfigureAwait(false);
+    }
+
+    private async Task<bool> HasVersionAsync(string name)
+    {
+        try
+        {
+            var head = await AskAsync(token => _client.GetObjectMetadataAsync(_bucket, name, token)).ConfigureAwait(false);
+            return head.VersionId is not (null or "" or "null");
+        }
+        catch (AmazonS3Exception missing) when (missing.StatusCode == HttpStatusCode.NotFound)
+        {
+            return false;
+        }
+    }
+
+    private async Task<List<S3ObjectVersion>> ListVersionsAsync(string name)
+    {
+        var request = new ListVersionsRequest { BucketName = _bucket, Prefix = name };
+        List<S3ObjectVersion> versions = [];
+        while (true)
+        {
+            var page = await AskAsync(token => _client.ListVersionsAsync(request, token)).ConfigureAwait(false);
+            versions.AddRange(page.Versions?.Where(version => version.Key == name) ?? []);
+            if (page.IsTruncated != true) return versions;
+            (request.KeyMarker, request.VersionIdMarker) = (page.NextKeyMarker, page.NextVersionIdMarker);
+        }
+    }
+
+    // The caller cannot cancel a change: the server could still make it after the caller has made a later one.
     private async Task ChangeAsync(string verb, string name, Func<Task> change)
     {
         try

@@ -115,7 +115,7 @@ internal sealed class LogFile : IDisposable
             var failure = file.Explain(refused switch
             {
                 SqliteException cause => SqliteErrors.ToException(cause, path),
-                IOException and not FeedStorageException => SqliteErrors.Refused(path, refused),
+                UnauthorizedAccessException or (IOException and not FeedStorageException) => SqliteErrors.Refused(path, refused),
                 _ => refused,
             });
             file.Dispose();
@@ -241,7 +241,8 @@ internal sealed class LogFile : IDisposable
 
     private void Connect()
     {
-        if (HadLog && File.Exists(Path) && DamagedPages.AreMissing(Path))
+        PrivateFiles.CreateIfMissing(Path);
+        if (HadLog && DamagedPages.AreMissing(Path))
             throw SqliteErrors.Damaged(Path, "it ends before the place where its write-ahead log continues it");
         _connection.Open();
     }

@@ -17,13 +17,13 @@ internal sealed class LogLock : IDisposable
     /// <exception cref="FeedStorageException">It is held already, or the file cannot be created.</exception>
     public static LogLock Take(string path) => new(Open(path, path + "-lock", FileShare.None));
 
-    /// <summary>Opens a file of the log at <paramref name="path"/>, or creates it.</summary>
+    /// <summary>Opens a file of the log at <paramref name="path"/>, or creates it with the log's mode.</summary>
     /// <exception cref="FeedStorageException">Another has it open, or the operating system refuses.</exception>
     public static FileStream Open(string path, string file, FileShare share)
     {
         try
         {
-            return new FileStream(file, FileMode.OpenOrCreate, FileAccess.ReadWrite, share, bufferSize: 0);
+            return PrivateFiles.Open(file, FileMode.OpenOrCreate, FileAccess.ReadWrite, share, like: path);
         }
         catch (IOException held) when (IsSharingViolation(held))
         {

@@ -111,6 +111,7 @@ internal sealed class LogRecovery(string path, StoreId store)
 
     private void Write(DamagedLog old, Source self, CancellationToken cancellationToken)
     {
+        PrivateFiles.CreateIfMissing(_new, like: path);
         using var file = LogFile.Create(_new, store, self);
         var batches = new BatchTable(file);
         if (old.Cut is { } cut)

@@ -53,7 +53,7 @@ internal sealed class LogRewrite(LogFile log)
         DeleteCopy();
         try
         {
-            UseFiles(CreateEmpty);
+            UseFiles(() => PrivateFiles.CreateIfMissing(_path));
             writeCopy();
             UseFiles(CopyBack);
         }
@@ -90,14 +90,6 @@ internal sealed class LogRewrite(LogFile log)
         {
             log.Execute("DETACH copy");
         }
-    }
-
-    // SQLite would let all users read the file.
-    private void CreateEmpty()
-    {
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        new FileStream(_path, options).Dispose();
     }
 
     private void CopyBack()

@@ -71,9 +71,10 @@ internal static class SqliteErrors
 
     public static string OtherStoreAdvice =>
         "If the store's class was renamed, keep its data with Name = \"OldClassName\" in [GossipStore]. "
-        + "A log that was written without an owner cannot get one: open it without UseInvitation or Genesis. "
-        + "To move its state to a new store with an owner, use ExportStateAsync and Genesis.CreateFrom. "
-        + "A log with an owner needs its own invitation, and Genesis.Create returns a new one at each call.";
+        + "A log with an owner needs its own invitation, and Genesis.Create returns a new one at each call. "
+        + "A log that was written without an owner cannot get one: open it with WithoutOwner() in place of UseInvitation or Genesis. "
+        + "To move its state to a store with an owner, call ExportStateAsync and Genesis.CreateFrom, "
+        + "and open a new file with both StoreOptions.Genesis and Beginning.";
 
     public static FeedStorageException OtherStore(string path, StoreId? held, StoreId wanted) => new(
         FeedStorageError.OtherStore,

@@ -1,14 +1,12 @@
-using Scuttlegen.Storage;
-
 namespace Scuttlegen.Sqlite;
 
 /// <content>Deletes the log.</content>
-public sealed partial class SqliteFeedStorage : IErasableStorage
+public sealed partial class SqliteFeedStorage
 {
-    ValueTask IErasableStorage.DeleteAsync(CancellationToken cancellationToken) =>
+    ValueTask IFeedStorage.DeleteAsync(CancellationToken cancellationToken) =>
         new(Task.Run(() => Delete(LogPath.Resolve(Path)), cancellationToken));
 
-    ValueTask IErasableStorage.RemoveRemainsAsync(CancellationToken cancellationToken) =>
+    ValueTask IFeedStorage.RemoveRemainsAsync(CancellationToken cancellationToken) =>
         new(Task.Run(() => Use(_ => new LogRewrite(File).Run()), cancellationToken));
 
     /// <summary>Deletes the files of a closed log, apart from those that a recovery has put aside.</summary>

@@ -3,7 +3,7 @@ using Scuttlegen.Storage;
 namespace Scuttlegen.Sqlite;
 
 /// <content>Keeps values by key, in the file of the log. These calls leave the caller's thread, which may be a user interface's.</content>
-public sealed partial class SqliteFeedStorage : IKeyValueStorage
+public sealed partial class SqliteFeedStorage
 {
     /// <inheritdoc/>
     /// <exception cref="InvalidOperationException">The storage is not open, or no longer.</exception>

@@ -15,7 +15,7 @@ namespace Scuttlegen.Sqlite;
 /// (<c>-lock</c>). The store's state is beside it, too (<c>-state</c>), so that it opens fast; that file may be deleted.
 /// </remarks>
 public sealed partial class SqliteFeedStorage
-    : IFeedStorage, ICutStorage, ICopyAware, IHighWaterMarks, ISavedStates, IBatchLookup, Backups.IBackupSource, Storage.IIndexedStorage
+    : IFeedStorage, ICopyAware, IHighWaterMarks, ISavedStates, IBatchLookup, Backups.IBackupSource, Storage.IIndexedStorage
 {
     private readonly Lock _gate = new();
     private readonly List<LogBackup> _backups = [];
@@ -180,8 +180,10 @@ public sealed partial class SqliteFeedStorage
 
         // Under its own name only when it is complete.
         var unfinished = $"{target}-{Guid.NewGuid():n}";
+        var isInPlace = false;
         try
         {
+            PrivateFiles.CreateIfMissing(unfinished);
             await Task.Run(() => CopyToAsync(unfinished, cancellationToken), cancellationToken).ConfigureAwait(false);
             if (verifies) BackupCheck.Run(unfinished, Path, cancellationToken);
 
@@ -191,10 +193,14 @@ public sealed partial class SqliteFeedStorage
             }
 
             System.IO.File.Move(unfinished, target, overwrite: true);
+            isInPlace = true;
+
+            // The caller may delete an older backup next.
+            FolderNames.Flush(System.IO.Path.GetDirectoryName(target)!);
         }
         catch (Exception refused) when (refused is UnauthorizedAccessException or (IOException and not FeedStorageException))
         {
-            throw System.IO.File.Exists(target) ? SqliteErrors.BackupExists(target) : SqliteErrors.Refused(target, refused);
+            throw !isInPlace && System.IO.File.Exists(target) ? SqliteErrors.BackupExists(target) : SqliteErrors.Refused(target, refused);
         }
         finally
         {

@@ -32,7 +32,8 @@ internal sealed class StateFile(string log)
             LogSpace.Require(log, state.Length, "The saved state");
 
             // Under its own name only when it is complete.
-            await File.WriteAllBytesAsync(_unfinished, state, cancellationToken).ConfigureAwait(false);
+            var file = PrivateFiles.Open(_unfinished, FileMode.Create, FileAccess.Write, FileShare.Read, like: log);
+            await using (file.ConfigureAwait(false)) await file.WriteAsync(state, cancellationToken).ConfigureAwait(false);
             File.Move(_unfinished, _path, overwrite: true);
         }
         catch (Exception refused) when (refused is UnauthorizedAccessException or ArgumentOutOfRangeException)

@@ -85,7 +85,7 @@ public sealed partial class StreamConnection
         for (var content = packet[1..]; !content.IsEmpty;)
         {
             var (store, _) = Packet.ReadHead(ref content, withPeer: false);
-            if (!_transport.LinksOf(store).IsEmpty) shared.Add(store);
+            if (!LinksOf(store).IsEmpty) shared.Add(store);
         }
 
         SendControl(_transport.Refer(this, shared).ToPacket());

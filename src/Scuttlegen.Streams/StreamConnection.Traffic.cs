@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Numerics;
 
@@ -141,7 +142,7 @@ public sealed partial class StreamConnection
                 return true;
             case Packet.Lost:
                 (store, _) = Packet.ReadHead(ref content, withPeer: false);
-                foreach (var link in _transport.LinksOf(store))
+                foreach (var link in LinksOf(store))
                     link.Receiver.OnFramesLost($"{Remote} dropped frames on their way here: they arrive more slowly than they are made.");
                 return true;
             case Packet.Synchronised:
@@ -166,11 +167,17 @@ public sealed partial class StreamConnection
         }
     }
 
+    /// <summary>Whether the other side may take part in a store.</summary>
+    internal bool Serves(StreamLink link) => _use.Room is null || _use.Room == link.Room;
+
+    private ImmutableArray<StreamLink> LinksOf(StoreId store) =>
+        _use.Room is null ? _transport.LinksOf(store) : _transport.LinksOf(store).RemoveAll(link => !Serves(link));
+
     private void TakeFrame(StoreId store, Source? peer, ReadOnlySpan<byte> frame)
     {
         var isTaken = (Gives && Takes) || OneWayFilter.Admits(frame, Gives);
         var isDelivered = false;
-        foreach (var link in isTaken ? _transport.LinksOf(store) : [])
+        foreach (var link in isTaken ? LinksOf(store) : [])
         {
             if (peer is { } addressee && addressee != link.Self) continue;
             link.Receiver.OnFrame(frame);

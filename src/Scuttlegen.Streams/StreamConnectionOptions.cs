@@ -14,6 +14,11 @@ public sealed record StreamConnectionOptions
     public bool Tail { get; init; } = true;
 
     /// <summary>
+    /// The only <see cref="StoreOptions.Room"/> whose stores the other side can reach, or learn of. Default <see langword="null"/>: all.
+    /// </summary>
+    public string? Room { get; init; }
+
+    /// <summary>
     /// Wraps the stream before anything is sent over it, for example in an authenticated <see cref="System.Net.Security.SslStream"/>. An
     /// exception ends the connection. The function must complete within <see cref="StreamTransportOptions.HandshakeTimeout"/>; its token is
     /// cancelled then. Both streams are disposed with the connection. Default <see langword="null"/>: the stream is neither encrypted nor

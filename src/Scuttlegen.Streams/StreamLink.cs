@@ -23,6 +23,8 @@ internal sealed class StreamLink(
 
     public Source Self => self;
 
+    public string? Room { get; } = receiver.Room;
+
     public GuardedReceiver Receiver { get; } = new(receiver, logger);
 
     public bool ReachesEveryPeer => false;

@@ -73,7 +73,7 @@ public sealed partial class StreamTransport
         {
             var left = LinksOf(link.Store).Remove(link);
             _links = left.IsEmpty ? _links.Remove(link.Store) : _links.SetItem(link.Store, left);
-            foreach (var connection in _connections) connection.SendControl(Packet.About(Packet.Leave, link.Store, link.Self));
+            foreach (var connection in ConnectionsTo(link)) connection.SendControl(Packet.About(Packet.Leave, link.Store, link.Self));
             link.Reroute(Route.Nowhere, null);
             Reroute(link.Store, "The other peer of this process left.");
         }
@@ -149,14 +149,15 @@ public sealed partial class StreamTransport
 
     private static void Announce(StreamConnection connection, IEnumerable<StreamLink> links)
     {
-        foreach (var link in links) connection.SendControl(Packet.About(Packet.Join, link.Store, link.Self));
+        foreach (var link in links.Where(connection.Serves)) connection.SendControl(Packet.About(Packet.Join, link.Store, link.Self));
     }
 
     /// <summary>Under the lock: finds anew how the store's neighbours are reached.</summary>
     private void Reroute(StoreId store, string? reason)
     {
         var links = LinksOf(store);
-        foreach (var link in links) link.Reroute(Route.Find(store, _connections, [.. links.Where(other => other != link)]), reason);
+        foreach (var link in links)
+            link.Reroute(Route.Find(store, ConnectionsTo(link), [.. links.Where(other => other != link)]), reason);
         OnMembersChanged();
     }
 
@@ -169,4 +170,6 @@ public sealed partial class StreamTransport
             foreach (var link in _links.Values.SelectMany(static links => links)) link.TellDown(reason, refusal);
         }
     }
+
+    private List<StreamConnection> ConnectionsTo(StreamLink link) => _connections.FindAll(connection => connection.Serves(link));
 }

@@ -60,6 +60,8 @@ public sealed partial class StreamTransport : ITransport
     /// <summary>Where connections are accepted, with the port that was taken; <see langword="null"/> while they are not.</summary>
     public IPEndPoint? ListensOn => _listensOn;
 
+    bool ITransport.DialsPeer => !_options.Dial.IsEmpty;
+
     /// <summary>How many addresses are still dialled, again and again.</summary>
     internal int DialsUnderWay => Volatile.Read(ref _dials);
 

@@ -18,7 +18,8 @@ public sealed class FuzzTests
 
     private static readonly IReadOnlyList<string[]> Groups = CorpusGroups.Of(Corpus.AllFiles);
 
-    public static TheoryData<int> GroupNumbers => [.. Enumerable.Range(0, Groups.Count)];
+    public static TheoryData<int> GroupNumbers =>
+        [.. Enumerable.Range(0, Groups.Count).Where(static group => QuickRun.IsLong || group % 3 == 0)];
 
     [Theory, Slow]
     [MemberData(nameof(GroupNumbers))]

@@ -22,6 +22,8 @@ public sealed class ScaleTests(ITestOutputHelper output)
             .SelectMany(folder => Directory.GetDirectories(Path.Combine(Root, folder)).Select(project => $"{folder}/{Path.GetFileName(project)}"))
             // Each build with CI=true analyses the merges of the CRDTs.
             .Where(project => project != "src/Scuttlegen.Crdt" && SourcesOf(project).Any())
+            // It also analyses the runtime, the samples and the benchmarks, if not with every hint.
+            .Where(project => QuickRun.IsLong || project.Split('/') is ["src", not "Scuttlegen.Runtime"])
             .Order(StringComparer.Ordinal),
     ];
 

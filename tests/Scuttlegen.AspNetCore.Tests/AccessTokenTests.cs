@@ -186,7 +186,7 @@ public sealed class AccessTokenTests : IAsyncLifetime
     private ValueTask<NotesStore> OpenAsync(
         Func<CancellationToken, Task<string?>> accessToken, Func<StreamTransportOptions, StreamTransportOptions>? configure = null) =>
         NotesStore.OpenAsync(
-            o => (o with { LoggerFactory = _log }).AllowUnsigned().UseWebSocket(
+            o => (o with { LoggerFactory = _log }).AllowUnsigned().UseMemory().UseWebSocket(
                 $"{_server.Address}gossip",
                 accessToken,
                 streams => (configure?.Invoke(streams) ?? streams) with { ReconnectDelayMax = TimeSpan.FromMilliseconds(100) }),

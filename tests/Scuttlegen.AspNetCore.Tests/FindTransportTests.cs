@@ -22,7 +22,7 @@ public sealed class FindTransportTests
         {
             FindTransport = context => ValueTask.FromResult(context.GetRouteValue("room") is "kitchen" ? kitchen : (StreamTransport?)garden),
         };
-        await using var server = await NotesServer.StartAsync(application => application.MapGossip("/gossip/{room}", rooms));
+        await using var server = await NotesServer.StartAsync(app => app.MapGossip("/gossip/{room}", rooms).AllowAnonymous());
 
         await using var peer = await OpenAsync("kitchen", o => o.UseTcp(dial: [$"{server.Gossip}/kitchen"]));
         peer.Dispatch(new NoteWritten("soup"));
@@ -36,12 +36,12 @@ public sealed class FindTransportTests
     public async Task An_address_without_a_transport_is_not_found()
     {
         await using var server = await NotesServer.StartAsync(static application => application.MapGossip(
-            options: new GossipEndpointOptions { FindTransport = static _ => ValueTask.FromResult<StreamTransport?>(null) }));
+            options: new GossipEndpointOptions { FindTransport = static _ => ValueTask.FromResult<StreamTransport?>(null) }).AllowAnonymous());
         using var socket = new ClientWebSocket();
         var refused = await Assert.ThrowsAsync<WebSocketException>(() => socket.ConnectAsync(server.Gossip, Cancel));
         Assert.Contains("404", refused.Message, StringComparison.Ordinal);
     }
 
     private static ValueTask<NotesStore> OpenAsync(string room, Func<StoreOptions, StoreOptions> connect) =>
-        NotesStore.OpenAsync(o => connect(o with { Room = room }).AllowUnsigned(), Cancel);
+        NotesStore.OpenAsync(o => connect(o with { Room = room }).AllowUnsigned().UseMemory(), Cancel);
 }

@@ -19,7 +19,7 @@ public sealed class MapGossipTests
 
     private static ValueTask<NotesStore> DialAsync(
         Uri address, Func<StreamTransportOptions, StreamTransportOptions>? configure = null) =>
-        NotesStore.OpenAsync(o => o.UseTcp(dial: [address.ToString()], configure: configure).AllowUnsigned(), Cancel);
+        NotesStore.OpenAsync(o => o.UseTcp(dial: [address.ToString()], configure: configure).AllowUnsigned().UseMemory(), Cancel);
 
     private static async Task<WebSocketException> ConnectAsync(Uri address, string origin)
     {
@@ -31,7 +31,7 @@ public sealed class MapGossipTests
     [Fact]
     public async Task Peers_converge_over_the_server()
     {
-        await using var server = await NotesServer.StartAsync(static application => application.MapGossip());
+        await using var server = await NotesServer.StartAsync(MapOpen);
         await using var one = await DialAsync(server.Gossip);
         await using var two = await DialAsync(server.Gossip);
         one.Dispatch(new NoteWritten("one"));
@@ -45,7 +45,7 @@ public sealed class MapGossipTests
     [Fact]
     public async Task A_server_that_restarts_is_dialled_again()
     {
-        var server = await NotesServer.StartAsync(static application => application.MapGossip());
+        var server = await NotesServer.StartAsync(MapOpen);
         var port = server.Address.Port;
         await using var peer = await DialAsync(
             server.Gossip, static tcp => tcp with { ReconnectDelayMax = TimeSpan.FromMilliseconds(200) });
@@ -54,7 +54,7 @@ public sealed class MapGossipTests
         // The server stops although the peer would stay.
         await server.DisposeAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(20), Cancel);
         peer.Dispatch(new NoteWritten("offline"));
-        await using var again = await NotesServer.StartAsync(static application => application.MapGossip(), port);
+        await using var again = await NotesServer.StartAsync(MapOpen, port);
         await Eventually.Holds(() => again.Store.State.Texts is ["offline"]);
     }
 
@@ -65,7 +65,7 @@ public sealed class MapGossipTests
     {
         using var log = new LogRecorder();
         var server = await NotesServer.StartAsync(
-            static application => application.MapGossip(), configure: builder => builder.Logging.AddProvider(log));
+            MapOpen, configure: builder => builder.Logging.AddProvider(log));
         await using var peer = await DialAsync(server.Gossip);
         await Eventually.Holds(() => server.Store.Peers.Length == 1);
         if (leaveBeforeItStops)
@@ -82,7 +82,7 @@ public sealed class MapGossipTests
     public async Task Only_pages_of_allowed_sites_may_connect()
     {
         await using var server = await NotesServer.StartAsync(
-            static application => application.MapGossip(options: new GossipEndpointOptions { AllowedOrigins = ["https://friend.example"] }));
+            static application => application.MapGossip(options: new() { AllowedOrigins = ["https://friend.example"] }).AllowAnonymous());
         var refused = await ConnectAsync(server.Gossip, "https://stranger.example");
         Assert.Contains("403", refused.Message, StringComparison.Ordinal);
 
@@ -95,10 +95,37 @@ public sealed class MapGossipTests
         }
     }
 
+    [Theory]
+    [InlineData("other.example", "*", false)]
+    [InlineData("localhost.example", null, false)]
+    [InlineData("other.example", "notes.example", false)]
+    [InlineData("notes.example", "notes.example", true)]
+    [InlineData("www.notes.example", "localhost;*.notes.example", true)]
+    [InlineData("localhost", null, true)]
+    [InlineData("notes.localhost", null, true)]
+    [InlineData("[::1]", null, true)]
+    public async Task A_local_server_without_a_sign_in_trusts_only_its_own_names(string name, string? allowedHosts, bool isLetIn)
+    {
+        using var log = new LogRecorder();
+        await using var server = await NotesServer.StartAsync(MapOpen, configure: builder =>
+        {
+            builder.Logging.AddProvider(log);
+            builder.Configuration["AllowedHosts"] = allowedHosts;
+        });
+
+        // These are the headers of a page whose name leads to this machine, and those that a proxy passes on.
+        using var socket = new ClientWebSocket { Options = { Proxy = null } };
+        socket.Options.SetRequestHeader("Host", name);
+        socket.Options.SetRequestHeader("Origin", $"http://{name}");
+        var refusal = await Record.ExceptionAsync(() => socket.ConnectAsync(server.Gossip, Cancel));
+        Assert.Equal(isLetIn, refusal is null);
+        if (allowedHosts is null or "*") Assert.Equal(isLetIn ? 0 : 1, log.Count(LogLevel.Warning, "AllowedHosts"));
+    }
+
     [Fact]
     public async Task Whoever_opens_the_address_in_a_browser_is_told_what_it_is_for()
     {
-        await using var server = await NotesServer.StartAsync(static application => application.MapGossip());
+        await using var server = await NotesServer.StartAsync(MapOpen);
         using var http = new HttpClient();
         using var answer = await http.GetAsync(new Uri(server.Address, "/gossip"), Cancel);
         Assert.Equal(HttpStatusCode.UpgradeRequired, answer.StatusCode);
@@ -147,4 +174,6 @@ public sealed class MapGossipTests
             return Task.FromResult(AuthenticateResult.Success(new AuthenticationTicket(user, Scheme.Name)));
         }
     }
+
+    private static void MapOpen(WebApplication application) => application.MapGossip().AllowAnonymous();
 }

@@ -37,12 +37,21 @@ internal sealed class NotesServer : IAsyncDisposable
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, port));
         builder.Services.AddGossip();
         builder.Services.AddNotesStore(
-            static (services, o) => o.UseTcp(services.GetRequiredService<StreamTransport>()).AllowUnsigned());
+            static (services, o) => o.UseTcp(services.GetRequiredService<StreamTransport>()).AllowUnsigned().UseMemory());
         configure?.Invoke(builder);
         var application = builder.Build();
         map(application);
-        await application.StartAsync(TestContext.Current.CancellationToken);
-        return new NotesServer(application);
+        var server = new NotesServer(application);
+        try
+        {
+            await application.StartAsync(TestContext.Current.CancellationToken);
+            return server;
+        }
+        catch
+        {
+            await server.DisposeAsync();
+            throw;
+        }
     }
 
     public async ValueTask DisposeAsync()

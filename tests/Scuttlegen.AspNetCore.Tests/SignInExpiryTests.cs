@@ -73,7 +73,7 @@ public sealed class SignInExpiryTests : IAsyncLifetime
     }
 
     private ValueTask<NotesStore> DialAsync(string path = "/gossip") => NotesStore.OpenAsync(
-        o => o.AllowUnsigned().UseTcp(dial: [new Uri(_server.Gossip, path).ToString()], configure: tcp => tcp with
+        o => o.AllowUnsigned().UseMemory().UseTcp(dial: [new Uri(_server.Gossip, path).ToString()], configure: tcp => tcp with
         {
             ConfigureWebSocket = socket => socket.Cookies = _cookies,
             ReconnectDelayMax = TimeSpan.FromMilliseconds(200),
@@ -136,7 +136,8 @@ public sealed class SignInExpiryTests : IAsyncLifetime
         _time.Advance(2 * Hour);
         await WriteAsync(alice, "late");
 
-        // The second page is told of the first one, which is still there.
+        // A page of another browser is told of the first one, which is still there. Replacing the first cookie would end its connections.
+        foreach (var cookie in _cookies.GetAllCookies().OfType<Cookie>()) cookie.Expired = true;
         await SignInAsync(hours: 1);
         using var second = await ConnectAsync("/lasting/kitchen");
         Assert.NotEqual(0, (await second.ReceiveAsync(new byte[100], Cancel).WaitAsync(Patience, Cancel)).Count);

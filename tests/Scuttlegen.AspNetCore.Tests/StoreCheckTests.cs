@@ -96,6 +96,7 @@ public sealed class StoreCheckTests
         disk.Result.SetException(new IOException("the disk is full"));
         await Eventually.Holds(() => store.Health.Fault is not null);
         await ExpectAsync(services, HealthStatus.Unhealthy, "the disk is full");
+        await Assert.ThrowsAsync<StoreFaultedException>(() => store.DisposeAsync().AsTask());
     }
 
     [Fact]
@@ -168,10 +169,44 @@ public sealed class StoreCheckTests
     [Fact]
     public async Task An_archive_that_does_not_work_degrades_the_store()
     {
-        await using var services = Register(null, static o => o.AllowUnsigned().UseTransport(new FailingArchive(ArchiveProblem.Full)));
+        await using var services = Register(
+            new() { RequiresFirstSync = false },
+            static o => o.AllowUnsigned().UseMemory().UseTransport(new FailingArchive(ArchiveProblem.Full)));
         await services.OpenStoresAsync(Cancel);
         await Eventually.Holds(() => services.GetRequiredService<NotesStore>().Health.ArchiveFailure is not null);
         await ExpectAsync(services, HealthStatus.Degraded, "The archive is full");
+    }
+
+    [Theory]
+    [InlineData("archive", false, HealthStatus.Unhealthy)]
+    [InlineData("dial", false, HealthStatus.Unhealthy)]
+    [InlineData("listen", false, HealthStatus.Healthy)]
+    [InlineData("dial", true, HealthStatus.Healthy)]
+    public async Task An_empty_store_that_was_told_where_its_data_is_waits_for_it(string network, bool creates, HealthStatus expected)
+    {
+        var folder = Directory.CreateTempSubdirectory("scuttlegen-ready-");
+        using var key = Ed25519.Ed25519Key.Create();
+        using var silent = new System.Net.Sockets.TcpListener(System.Net.IPAddress.Loopback, 0);
+        silent.Start();
+        await using (var services = Register(null, o => Connect(Own(o.UseMemory().UseEd25519(key)))))
+        {
+            await services.OpenStoresAsync(Cancel);
+
+            Assert.Equal(expected, (await CheckAsync(services)).Status);
+        }
+
+        folder.Delete(recursive: true);
+
+        StoreOptions Own(StoreOptions options) => creates
+            ? options.UseInvitation(Path.Combine(folder.FullName, "invitation.txt"), create: true)
+            : options with { Genesis = Genesis.Create(PeerId.NewRandom()) };
+
+        StoreOptions Connect(StoreOptions options) => network switch
+        {
+            "archive" => options.UseTransport(new FailingArchive(ArchiveProblem.Unreachable)),
+            "dial" => options.UseTcp(dial: [$"{silent.LocalEndpoint}"]),
+            _ => options.UseTcp(listen: "127.0.0.1:0"),
+        };
     }
 
     [Fact]

@@ -219,15 +219,44 @@ public sealed class UserStoreTests : IAsyncLifetime
         Assert.Contains("UseUserStores<NotesStore>", alone.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(ClaimTypes.Name)]
+    [InlineData("sub")]
+    public async Task A_user_without_the_default_claim_gets_no_store_until_the_application_names_an_id(string type)
+    {
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => VisitAsync(type, "first"));
+        Assert.Contains("FindUserId", refusal.Message, StringComparison.Ordinal);
+        Assert.Empty(_disks);
+    }
+
+    [Fact]
+    public async Task An_id_stays_with_its_first_issuer_also_after_its_store_was_closed()
+    {
+        await VisitAsync(ClaimTypes.NameIdentifier, "first");
+        await Assert.ThrowsAsync<UnauthorizedAccessException>(() => VisitAsync(ClaimTypes.NameIdentifier, "second"));
+        _time.Advance(IdleTimeout);
+        Assert.Equal(0, Users.Count);
+        await Assert.ThrowsAsync<UnauthorizedAccessException>(() => VisitAsync(ClaimTypes.NameIdentifier, "second"));
+        await VisitAsync(ClaimTypes.NameIdentifier, "first");
+        Assert.Equal([new StoreUser("1001").FileName], _disks.Keys);
+    }
+
+    private async Task VisitAsync(string claimType, string issuer)
+    {
+        await using var circuit = _host.Services.CreateAsyncScope();
+        ((Visitor)circuit.ServiceProvider.GetRequiredService<AuthenticationStateProvider>()).SignIn("1001", claimType, issuer);
+        await circuit.ServiceProvider.GetRequiredService<IStoreOpener<NotesStore>>().OpenAsync(cancellationToken: Cancel);
+    }
+
     private sealed class Visitor : AuthenticationStateProvider
     {
         private AuthenticationState _state = new(new ClaimsPrincipal(new ClaimsIdentity()));
 
         public override Task<AuthenticationState> GetAuthenticationStateAsync() => Task.FromResult(_state);
 
-        public void SignIn(string? name)
+        public void SignIn(string? id, string type = ClaimTypes.NameIdentifier, string? issuer = null)
         {
-            var identity = name is null ? new ClaimsIdentity() : new ClaimsIdentity([new Claim(ClaimTypes.Name, name)], "Test");
+            var identity = id is null ? new ClaimsIdentity() : new ClaimsIdentity([new Claim(type, id, null, issuer)], "Test");
             _state = new AuthenticationState(new ClaimsPrincipal(identity));
             NotifyAuthenticationStateChanged(Task.FromResult(_state));
         }

@@ -132,8 +132,8 @@ public sealed class CuttingTests
             await Eventually.Holds(() => peer.State.Hall.Seats.Count == 1 && peer.History.Count == count - 200);
             for (var seat = 1; seat <= 100; seat++)
             {
-                owner.Dispatch(new Booked(seat, "Bob"));
-                peer.Dispatch(new Booked(seat, "Cy"));
+                owner.DispatchUnchecked(new Booked(seat, "Bob"));
+                peer.DispatchUnchecked(new Booked(seat, "Cy"));
             }
 
             await Eventually.Holds(() => owner.History.Count == count && peer.History.Count == count);

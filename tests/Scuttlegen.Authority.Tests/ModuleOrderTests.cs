@@ -8,7 +8,8 @@ public sealed class ModuleOrderTests : IDisposable
     private const string Common = "GossipProtocol PeerRulesWatch SnapshotTransfer StateHashes DivergenceTracer CutChoice";
     private const string OfAuthority = $"ConfirmationsOnly {Common} Confirmer Authority Conditions Farewell";
     private const string Status = "RefusedFeeds Contact SyncTracker SideWriter PresenceModule";
-    private const string PlainEnd = $"DownloadSaver HeldMarks RefusalSearch UnheldUpdates CutReview SameKeyNotice {Status}";
+    private const string PlainEnd = "DownloadSaver HeldMarks RefusalSearch UnheldUpdates CutReview SameKeyNotice "
+        + "RefusedFeeds HeldMarks MuteWatch ClockRepair Contact SyncTracker SideWriter PresenceModule";
     private const string AuthorityEnd = $"StateConsent DownloadSaver AwaitedVerdicts ReasonClient AuthorityProof ReasonServer";
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
@@ -55,7 +56,7 @@ public sealed class ModuleOrderTests : IDisposable
     [Fact]
     public async Task A_hosted_room_with_checkpoints()
     {
-        var hosting = new StoreHosting<Theatre>(static _ => { }) { Checkpoints = new() };
+        var hosting = new StoreHosting<Theatre>(static _ => { }) { SendsOnlyConfirmations = true, Checkpoints = new() };
         await using var store = await TheatreStore.OpenAsync(o => _join(o).UseSqlite(File) with { Hosting = hosting }, Cancel);
         Assert.Equal(
             $"{OfAuthority} CheckpointMaker PageServer StateSaver Probation LayoutWatch WaitSaver PatchSaver {AuthorityEnd} {Status}",

@@ -97,7 +97,7 @@ public sealed class PeopleTests
         _room[Phone].Reconnect();
         await Eventually.Holds(() => phone.Sync.Status.Phase == SyncPhase.LockedOut);
 
-        phone.Dispatch(new NoteWritten(2, "afterwards"));
+        phone.DispatchUnchecked(new NoteWritten(2, "afterwards"));
         await Eventually.Holds(() => owner.History.Count == 4);
         Assert.Equal("backdated", owner.State.Texts);
     }

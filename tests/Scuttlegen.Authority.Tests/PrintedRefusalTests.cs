@@ -30,7 +30,7 @@ public sealed class PrintedRefusalTests
         using var log = new LastResortLog(() => output);
         await using (var store = await JarStore.OpenAsync(o => o with { LoggerFactory = log }, TestContext.Current.CancellationToken))
         {
-            for (var i = 0; i < 3; i++) store.Dispatch(new BiscuitTaken());
+            for (var i = 0; i < 3; i++) store.DispatchUnchecked(new BiscuitTaken());
         }
 
         log.CreateLogger("Test").Log(LogLevel.Warning, 1, Lines.End, null, static (text, _) => text);
@@ -44,7 +44,7 @@ public sealed class PrintedRefusalTests
         using var log = new LogRecorder();
         await using (var store = await JarStore.OpenAsync(o => o with { LoggerFactory = log }, TestContext.Current.CancellationToken))
         {
-            for (var i = 0; i < 3; i++) store.Dispatch(new BiscuitTaken());
+            for (var i = 0; i < 3; i++) store.DispatchUnchecked(new BiscuitTaken());
         }
 
         Assert.Equal(2, log.Count(LogLevel.Warning, "The guard 'Jar.HasBiscuits' refuses"));

@@ -30,7 +30,7 @@ public sealed class ReasonTests
     public async Task Without_an_authority_the_guard_gives_the_reason_on_the_device()
     {
         await using var ann = await PlainSignStore.OpenAsync(cancellationToken: Cancel);
-        ann.Dispatch(new Lettered("closed"));
+        ann.DispatchUnchecked(new Lettered("closed"));
         await Eventually.Holds(() => ann.Sync.Status.Rejected is [_]);
         Assert.Equal(new DoesNotFit("closed"), ann.Sync.Status.Rejected[0].Cause.As<DoesNotFit>());
 

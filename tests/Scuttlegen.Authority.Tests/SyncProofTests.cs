@@ -85,7 +85,7 @@ public sealed class SyncProofTests
     }
 
     private static ValueTask<DriveStore> OpenAsync(ITransport transport, Func<StoreOptions, StoreOptions> configure) =>
-        DriveStore.OpenAsync(o => configure(o.AllowUnsigned().UseTransport(transport)), Cancel);
+        DriveStore.OpenAsync(o => configure(o.AllowUnsigned().UseMemory().UseTransport(transport)), Cancel);
 
     /// <summary>Returns a storage with the mark that an authority deletes when it closes.</summary>
     private static async Task<SideStorage> CreateStorageAfterCrashAsync()

@@ -50,7 +50,7 @@ public sealed class UpdateSubscriptionTests
         // Enough for a replay that runs beside the history.
         for (var i = 0; i < 3000; i++) ann.Dispatch(new NoteWritten(1, "own"));
         await Eventually.Holds(() => bob.History.Count == 3000);
-        bob.Dispatch(new NoteWritten(1, "refused"));
+        bob.DispatchUnchecked(new NoteWritten(1, "refused"));
         bob.Dispatch(new NoteWritten(2, "first"));
         await ToldAsync("first");
 

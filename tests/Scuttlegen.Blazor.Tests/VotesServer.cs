@@ -43,6 +43,7 @@ internal sealed class VotesServer : IAsyncDisposable
         builder.Services.AddRazorComponents().AddInteractiveServerComponents();
         builder.Services.AddBoardStore((services, o) => o
             .UseEd25519(Path.Combine(folder, "server.key"))
+            .WithoutOwner()
             .UseSqlite(Path.Combine(folder, "server.db"))
             .UseUserStores<BoardStore>(services));
         builder.Services.AddUserStores(

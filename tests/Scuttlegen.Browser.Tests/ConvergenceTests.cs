@@ -13,7 +13,8 @@ public sealed class ConvergenceTests(Chromium chromium) : IDisposable
     public async Task Tabs_a_server_and_a_desktop_peer_converge_over_the_servers_endpoint()
     {
         await using var server = await PageServer.StartAsync(chromium.Page, key: _serverKey);
-        await using var desktop = await BoardStore.OpenAsync(o => o.UseEd25519(_desktopKey).UseTcp(dial: [server.Gossip.ToString()]));
+        await using var desktop = await BoardStore.OpenAsync(
+            o => o.UseEd25519(_desktopKey).WithoutOwner().UseMemory().UseTcp(dial: [server.Gossip.ToString()]));
         await using var user = await chromium.NewUserAsync();
         var first = await BoardTab.OpenAsync(user, server, $"?signed&tabs&dial={server.Gossip}");
         var second = await BoardTab.OpenAsync(user, server, $"?signed&tabs&dial={server.Gossip}");
@@ -40,7 +41,8 @@ public sealed class ConvergenceTests(Chromium chromium) : IDisposable
         var address = $"127.0.0.1:{Ports.Reserve()}";
         await using var nats = await NatsServer.StartAsync($$"""websocket { listen: "{{address}}", no_tls: true }""");
         await using var server = await PageServer.StartAsync(chromium.Page, key: _serverKey, nats: nats);
-        await using var desktop = await BoardStore.OpenAsync(o => o.UseEd25519(_desktopKey).UseNats(nats.Url));
+        await using var desktop = await BoardStore.OpenAsync(
+            o => o.UseEd25519(_desktopKey).WithoutOwner().UseMemory().UseNats(nats.Url));
         await using var user = await chromium.NewUserAsync();
         var first = await BoardTab.OpenAsync(user, server, $"?signed&nats=ws://{address}");
         var second = await BoardTab.OpenAsync(user, server, $"?signed&nats=ws://{address}");
@@ -80,7 +82,7 @@ public sealed class ConvergenceTests(Chromium chromium) : IDisposable
         using var roomKey = Encryption.RoomKey.Import(key);
         await using var server = await PageServer.StartAsync(chromium.Page, key: _serverKey);
         await using var desktop = await BoardStore.OpenAsync(
-            o => o.UseEd25519(_desktopKey).UseRoomKey(roomKey).UseTcp(dial: [server.Gossip.ToString()]));
+            o => o.UseEd25519(_desktopKey).WithoutOwner().UseMemory().UseRoomKey(roomKey).UseTcp(dial: [server.Gossip.ToString()]));
         await using var user = await chromium.NewUserAsync();
         desktop.Dispatch(new CardAdded("milk"));
         var tab = await BoardTab.OpenAsync(user, server, $"?signed&room-key={Convert.ToHexString(key)}&dial={server.Gossip}");

@@ -50,14 +50,15 @@ internal sealed class PageServer : IAsyncDisposable
         builder.Services.AddGossip();
         builder.Services.AddBoardStore((services, o) =>
         {
-            o = (key is null ? o.AllowUnsigned() : o.UseEd25519(key)) with { Genesis = genesis };
+            o = (key is null ? o.AllowUnsigned() : o.UseEd25519(key).WithoutOwner()).UseMemory() with { Genesis = genesis };
             var transport = services.GetRequiredService<StreamTransport>();
             return nats is null ? o.UseTcp(transport) : o.UseTransports(o => o.UseTcp(transport), o => o.UseNats(nats.Url));
         });
         tokens?.AddTo(builder.Services);
         var application = builder.Build();
         var gossip = application.MapGossip();
-        if (tokens is not null) gossip.RequireAuthorization();
+        if (tokens is null) gossip.AllowAnonymous();
+        else gossip.RequireAuthorization();
         application.MapSignalling();
         application.MapStaticAssets(Path.Combine(page, "../BrowserPage.staticwebassets.endpoints.json"));
         application.MapFallbackToFile("index.html");

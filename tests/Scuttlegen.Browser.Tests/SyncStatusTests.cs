@@ -44,11 +44,13 @@ public sealed class SyncStatusTests(Chromium chromium)
         await tab.ShowsAsync("milk", "bread");
 
         using var key = RoomKey.Import(new byte[32]);
-        await using var member = await BoardStore.OpenAsync(o => o.AllowUnsigned().UseRoomKey(key).UseTransport(transport), Cancel);
+        await using var member = await BoardStore.OpenAsync(
+            o => o.AllowUnsigned().UseMemory().UseRoomKey(key).UseTransport(transport), Cancel);
         member.Dispatch(new CardAdded("secret"));
         await ShowsAsync(tab, SyncPhase.Stalled, "Sync has stalled");
 
-        await using var later = await LaterBoardStore.OpenAsync(o => o.AllowUnsigned().UseTransport(transport), Cancel);
+        await using var later = await LaterBoardStore.OpenAsync(
+            o => o.AllowUnsigned().UseMemory().UseTransport(transport), Cancel);
         later.Dispatch(new CardPinned());
         await ShowsAsync(tab, SyncPhase.UpgradeRequired, "Update the application");
     }

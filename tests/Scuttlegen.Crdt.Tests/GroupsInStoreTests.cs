@@ -56,7 +56,7 @@ public sealed class GroupsInStoreTests
         var (one, other) = (network[0].Map.Set("x", "zebra", first.Stamp).Value, network[0].Map.Set("x", "apple", last.Stamp).Value);
         Assert.Equal(ReadBack(one).Merge(ReadBack(other))["x"], one.Merge(other)["x"]);
 
-        static T ReadBack<T>(T value) => JsonSerializer.Deserialize<T>(JsonSerializer.Serialize(value))!;
+        static T ReadBack<T>(T value) => JsonSerializer.Deserialize<T>(WholeJson.Of(value))!;
     }
 
     /// <summary>

@@ -16,7 +16,7 @@ namespace Scuttlegen.Cuts.Tests.First
         public static Board Initial { get; } = new(AccessControl.Initial, []);
     }
 
-    [GossipStore(typeof(Board), StateVersion = 1)]
+    [GossipStore(typeof(Board), StateVersion = 1, OrdersByClock = true)]
     public sealed partial class BoardStore
     {
         [Reducer]
@@ -39,7 +39,7 @@ namespace Scuttlegen.Cuts.Tests.Appended
         public static Board Initial { get; } = new(AccessControl.Initial, []);
     }
 
-    [GossipStore(typeof(Board), StateVersion = 1)]
+    [GossipStore(typeof(Board), StateVersion = 1, OrdersByClock = true)]
     public sealed partial class BoardStore
     {
         [Reducer]

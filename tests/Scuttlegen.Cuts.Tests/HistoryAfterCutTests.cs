@@ -58,7 +58,7 @@ public sealed class HistoryAfterCutTests
         await Pads.AgreeAsync(pad, guest);
         Assert.True(guest.CanDispatch(new PageTurned(3)));
         guest.Dispatch(new PageTurned(3));
-        guest.Dispatch(new PageTurned(9));
+        guest.DispatchUnchecked(new PageTurned(9));
         await Pads.AgreeAsync(pad, guest);
         Assert.Equal(3, pad.State.Page);
         Assert.Single(guest.History.Unapplied());

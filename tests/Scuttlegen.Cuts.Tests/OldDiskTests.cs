@@ -1,6 +1,8 @@
+using Scuttlegen.Tests;
+
 namespace Scuttlegen.Cuts.Tests;
 
-/// <summary>Peers whose storage cannot keep cuts.</summary>
+/// <summary>Logs that an application's own storage has written for a release in which it did not have to keep cuts.</summary>
 public sealed class OldDiskTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -16,13 +18,14 @@ public sealed class OldDiskTests
             await pad.DispatchAsync(new LineAdded("b"), Cancel);
         }
 
+        disk.KeepsCuts = true;
         await using var reopened = await Pads.OpenAsync(null, disk);
         Assert.Equal(["a", "b"], reopened.State.Lines);
         Assert.Equal(2, reopened.History.Count);
     }
 
     [Fact]
-    public async Task A_peer_that_began_with_a_snapshot_fetches_it_again()
+    public async Task A_peer_that_began_with_a_snapshot_fetches_it_again_once_its_cut_is_marked_as_lost()
     {
         var network = new InMemoryNetwork();
         var disk = new OldDisk();
@@ -38,9 +41,26 @@ public sealed class OldDiskTests
             await Pads.AgreeAsync(owner, guest);
         }
 
+        disk.KeepsCuts = true;
+        var refusal = await Assert.ThrowsAsync<InvalidDataException>(async () => await Pads.OpenAsync(null, disk));
+        Assert.Contains("does not follow any stored batch", refusal.Message, StringComparison.Ordinal);
+
+        // The step of the changelog.
+        await disk.WriteCutAsync(new StoredCut(default, default, []), new Dictionary<Source, ulong>(), Cancel);
         await using (var offline = await Pads.OpenAsync(null, disk)) await offline.DispatchAsync(new LineAdded("d"), Cancel);
-        await using var back = await Pads.OpenAsync(network, disk);
-        await Pads.AgreeAsync(owner, back);
-        Assert.Equal(["a", "b", "c", "d"], back.State.Lines);
+        await using (var back = await Pads.OpenAsync(network, disk)) await Pads.AgreeAsync(owner, back);
+
+        await using var alone = await Pads.OpenAsync(null, disk);
+        Assert.Equal(["a", "b", "c", "d"], alone.State.Lines);
+        Assert.Null(alone.Health.MissingCut);
+    }
+
+    private sealed class OldDisk : ForwardingStorage
+    {
+        public bool KeepsCuts { get; set; }
+
+        public override ValueTask WriteCutAsync(
+            StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default) =>
+            KeepsCuts ? Inner.WriteCutAsync(cut, forgotten, cancellationToken) : default;
     }
 }

@@ -39,7 +39,7 @@ public sealed record Pad(
     public static Pad Initial { get; } = new([], ReplicatedText.Empty, ORSet<string>.Empty, 0, [], "");
 }
 
-[GossipStore(typeof(Pad), StateVersion = 1)]
+[GossipStore(typeof(Pad), StateVersion = 1, OrdersByClock = true)]
 public sealed partial class PadStore
 {
     internal static ReplayTable<Pad> Table { get; } = new GossipTable();

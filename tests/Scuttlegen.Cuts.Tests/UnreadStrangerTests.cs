@@ -29,7 +29,7 @@ public sealed class UnreadStrangerTests : IDisposable
         await using var guest = await WavingClubStore.OpenAsync(As(Guest), Cancel);
         foreach (var step in steps.Split(' '))
         {
-            if (step == "write") guest.Dispatch(new Waved());
+            if (step == "write") guest.DispatchUnchecked(new Waved());
             if (step == "grant") owner.Dispatch(new AccessGranted(Guest, AccessRole.Writer));
             if (step == "revoke") owner.Dispatch(new AccessRevoked(Guest));
             await Eventually.Holds(() => owner.History.Count == guest.History.Count);
@@ -45,7 +45,7 @@ public sealed class UnreadStrangerTests : IDisposable
     {
         await using var owner = await OpenClubStore.OpenAsync(As(Owner), Cancel);
         await using var guest = await WavingClubStore.OpenAsync(As(Guest), Cancel);
-        guest.Dispatch(new Waved());
+        guest.DispatchUnchecked(new Waved());
         await Eventually.Holds(() => owner.History.Count == 1);
         await AssertRefusedAsync(owner);
     }

@@ -55,7 +55,7 @@ public sealed class UpgradeNeededTests
     {
         await using var owner = await First.BoardStore.OpenAsync(_room.Join(1), Cancel);
         await using var writer = await Third.BoardStore.OpenAsync(_room.Join(2), Cancel);
-        writer.Dispatch(new MinimumVersionRaised(3));
+        writer.DispatchUnchecked(new MinimumVersionRaised(3));
         await Eventually.Holds(() => owner.History.Count == 1);
 
         // The role does not reach back to the earlier update.

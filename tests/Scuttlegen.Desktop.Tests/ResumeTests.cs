@@ -13,9 +13,9 @@ public sealed class ResumeTests
     public async Task A_resumed_application_connects_again_at_once()
     {
         await using var server = new StreamTransport(new StreamTransportOptions { Listen = new IPEndPoint(IPAddress.Loopback, 0) });
-        await using var home = await BoardStore.OpenAsync(o => o.AllowUnsigned().UseTcp(server), Cancel);
+        await using var home = await BoardStore.OpenAsync(o => o.AllowUnsigned().UseMemory().UseTcp(server), Cancel);
         await using var tcp = new StreamTransport(new StreamTransportOptions { Dial = [server.ListensOn!] });
-        await using var phone = await BoardStore.OpenAsync(o => o.AllowUnsigned().UseTcp(tcp), Cancel);
+        await using var phone = await BoardStore.OpenAsync(o => o.AllowUnsigned().UseMemory().UseTcp(tcp), Cancel);
 
         // The system is about to suspend the application.
         await Eventually.Holds(() => phone.Peers.Length == 1);

@@ -39,37 +39,71 @@ public sealed class InvitationTests : IDisposable
     }
 
     [Fact]
-    public async Task Peers_that_create_the_file_at_once_get_the_same_owner()
+    public async Task Of_two_peers_that_create_the_file_at_once_the_later_one_does_not_open()
     {
-        const int Rounds = 100, Peers = 4;
-        using var barrier = new Barrier(Peers);
-        var peers = Enumerable.Range(0, Peers).Select(_ =>
-            Task.Factory.StartNew(CreateAll, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default));
+        var late = Invite(new StoreOptions(), "bob", create: true);
+        await using var alice = await OpenAsync("alice", create: true);
 
-        var seen = await Task.WhenAll(peers);
+        var refused = await Assert.ThrowsAsync<IOException>(async () => await LedgerStore.OpenAsync(_ => late));
 
-        var kept = Enumerable.Range(0, Rounds).Select(round => Genesis.Parse(File.ReadAllText(PathOf($"{round}.txt")))).ToList();
-        Assert.All(seen, ofPeer => Assert.Equal(kept, ofPeer));
-        Assert.Equal(Rounds, _folder.GetFiles().Length);
+        Assert.Contains("Pass create: true on one peer only", refused.Message, StringComparison.Ordinal);
+        Assert.Equal(alice.Genesis, Invite(new StoreOptions(), "bob").Genesis);
+    }
 
-        List<Genesis> CreateAll()
-        {
-            using var key = Ed25519Key.Create();
-            try
-            {
-                return [.. Enumerable.Range(0, Rounds).Select(round => Create(key, round))];
-            }
-            finally
-            {
-                barrier.RemoveParticipant();
-            }
-        }
+    [Fact]
+    public async Task Two_stores_of_one_owner_may_create_the_file_at_once()
+    {
+        var late = Invite(new StoreOptions { Room = "second" }, "alice", create: true);
+        await using var first = await OpenAsync("alice", create: true);
 
-        Genesis Create(Ed25519Key key, int round)
-        {
-            barrier.SignalAndWait(Cancel);
-            return new StoreOptions().UseEd25519(key).UseInvitation(PathOf($"{round}.txt"), create: true).Genesis!;
-        }
+        await using var second = await LedgerStore.OpenAsync(_ => late);
+
+        Assert.Equal(first.Genesis, second.Genesis);
+    }
+
+    [Fact]
+    public async Task A_guest_that_tries_to_recreate_the_file_leaves_none()
+    {
+        await (await OpenAsync("alice", create: true)).DisposeAsync();
+        await (await OpenAsync("bob")).DisposeAsync();
+        File.Delete(Invitation);
+
+        await Assert.ThrowsAsync<FeedStorageException>(async () => await OpenAsync("bob", create: true));
+
+        Assert.False(File.Exists(Invitation));
+    }
+
+    [Fact]
+    public async Task A_file_that_cannot_be_created_fails_the_opening_and_says_what_to_do()
+    {
+        await File.WriteAllTextAsync(PathOf("data"), "not a folder", Cancel);
+
+        var refused = await Assert.ThrowsAsync<IOException>(async () => await OpenAsync("alice", create: true));
+
+        Assert.StartsWith($"The invitation '{Invitation}' cannot be created", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("If this peer's log is new, delete it too", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_genesis_that_later_options_replace_is_not_written()
+    {
+        var other = Genesis.Create(PeerId.NewRandom());
+
+        await using var store = await LedgerStore.OpenAsync(o => Invite(o, "alice", create: true) with { Genesis = other });
+
+        Assert.False(File.Exists(Invitation));
+    }
+
+    [Fact]
+    public void The_key_that_all_programs_of_a_user_share_begins_another_store_each_time()
+    {
+        using var key = Ed25519Key.Create();
+        var options = new StoreOptions().UseSigner(_ => new Ed25519Signer(key, ownsKey: false, new FileKeyStore(FileKeyStore.DefaultPath)));
+
+        var (one, another) = (options.UseInvitation(Invitation, create: true), options.UseInvitation(Invitation, create: true));
+
+        Assert.NotEqual(one.Genesis, another.Genesis);
+        Assert.Equal(key.Peer, one.Genesis!.Owner);
     }
 
     [Fact]
@@ -85,13 +119,13 @@ public sealed class InvitationTests : IDisposable
 
     /// <summary>A later release must recreate the same file.</summary>
     [Fact]
-    public void The_invitation_of_a_key_never_changes()
+    public async Task The_invitation_of_a_key_never_changes()
     {
         using var key = Ed25519Key.Import(Enumerable.Repeat((byte)7, Ed25519Key.Size).ToArray());
 
-        new StoreOptions().UseEd25519(key).UseInvitation(Invitation, create: true);
+        await using var store = await LedgerStore.OpenAsync(o => o.UseEd25519(key).UseInvitation(Invitation, create: true));
 
-        Assert.Equal($"{Genesis.Create(key.Peer, "", AccessRole.None, new byte[16])}\n", File.ReadAllText(Invitation));
+        Assert.Equal($"{Genesis.Create(key.Peer, "", AccessRole.None, new byte[16])}\n", await File.ReadAllTextAsync(Invitation, Cancel));
     }
 
     [Fact]
@@ -105,6 +139,7 @@ public sealed class InvitationTests : IDisposable
         Assert.Equal(FeedStorageError.OtherStore, refused.Error);
         Assert.Contains("A log that was written without an owner cannot get one", refused.Message, StringComparison.Ordinal);
         Assert.Equal(before, await File.ReadAllBytesAsync(PathOf("alice.db"), Cancel));
+        Assert.False(File.Exists(Invitation));
         await using var again = await OpenOwnerlessAsync();
         Assert.Single(again.History);
 
@@ -115,6 +150,7 @@ public sealed class InvitationTests : IDisposable
     [Fact]
     public void An_empty_damaged_or_other_file_is_refused_and_never_replaced()
     {
+        Directory.CreateDirectory(PathOf("data"));
         var valid = Encoding.ASCII.GetBytes(Invite(new StoreOptions(), "alice", create: true).Genesis!.ToString());
         var shortened = Enumerable.Range(0, valid.Length).Select(length => valid[..length]);
         var changed = Enumerable.Range(0, valid.Length).Select(at => (byte[])[.. valid[..at], (byte)(valid[at] ^ 1), .. valid[(at + 1)..]]);
@@ -137,6 +173,7 @@ public sealed class InvitationTests : IDisposable
     public void An_editor_may_change_the_encoding_and_wrap_the_text(string encoding)
     {
         var genesis = Invite(new StoreOptions(), "alice", create: true).Genesis!;
+        Directory.CreateDirectory(PathOf("data"));
         File.WriteAllText(Invitation, $"\r\n  {genesis.ToString().Insert(40, "\r\n")} \r\n", Encoding.GetEncoding(encoding));
 
         Assert.Equal(genesis, Invite(new StoreOptions(), "bob").Genesis);

@@ -68,7 +68,7 @@ public sealed class FormTests(Chromium chromium)
         await kind.SelectOptionAsync("NoteDone");
         await page.GetByLabel("Index").FillAsync("0");
         await submit.ClickAsync();
-        await Expect(page.Locator("#dispatch [role=status]")).ToContainTextAsync("was not logged, because its reducer");
+        await Expect(page.Locator("#dispatch [role=status]")).ToContainTextAsync("was not logged. A reducer");
 
         await kind.SelectOptionAsync("Drawn");
         await Expect(page.Locator("#dispatch")).ToContainTextAsync("SemiCircle | Circle");

@@ -55,7 +55,7 @@ public sealed class HistoryWatchTests
         await using var travellers = await Travellers.MeetAsync();
         var changes = 0;
         using var subscription = ((IInspectableStore)travellers.Ann).Inspect().Subscribe(() => Interlocked.Increment(ref changes));
-        travellers.Ben.Dispatch(new ItemTaken(7, "Ben"));
+        travellers.Ben.DispatchUnchecked(new ItemTaken(7, "Ben"));
         await Eventually.Holds(() => travellers.Ann.History.Count == 1);
         Assert.Same(Trip.Initial, travellers.Ann.State);
         Assert.NotEqual(0, changes);

@@ -45,7 +45,7 @@ public sealed class TimelineTests(Chromium chromium)
     public async Task An_update_without_effect_says_why()
     {
         await using var travellers = await Travellers.MeetAsync();
-        travellers.Ann.Dispatch(new ItemTaken(7, "Ann"));
+        travellers.Ann.DispatchUnchecked(new ItemTaken(7, "Ann"));
         await travellers.MeetAgainAsync();
 
         // Only Ben's late payment makes the division overflow. The goal gives the division the later stamp.
@@ -68,7 +68,7 @@ public sealed class TimelineTests(Chromium chromium)
     {
         await using var travellers = await Travellers.MeetAsync();
         travellers.Ann.Dispatch(new GoalSet("The lake"));
-        travellers.Ann.Dispatch(new ItemTaken(7, "Ann"));
+        travellers.Ann.DispatchUnchecked(new ItemTaken(7, "Ann"));
         travellers.Ben.Dispatch(new MoneyPaid(5));
         await travellers.MeetAgainAsync();
         var page = await travellers.OpenAsync(chromium);

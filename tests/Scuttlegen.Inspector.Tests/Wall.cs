@@ -114,7 +114,8 @@ public sealed partial class WallStore
         foreach (var key in keys)
         {
             var text = State.Cards[id].Description;
-            Dispatch(new Described(id, key == '\b' ? text.PrepareDelete(text.Length - 1, 1) : text.PrepareInsert(text.Length, $"{key}")));
+            var edit = key == '\b' ? text.PrepareDelete(text.Length - 1, 1) : text.PrepareInsert(text.Length, $"{key}");
+            this.DispatchUnchecked(new Described(id, edit));
         }
     }
 

@@ -177,7 +177,7 @@ public sealed class WordTests
     {
         await using var store = await TripStore.OpenAsync(cancellationToken: TestContext.Current.CancellationToken);
         IGossipAction[] actions = [new ItemAdded(1, "Tent"), new ItemTaken(1, "Ann"), new ItemTaken(2, "Ben"), new ItemTaken(1, "Ben")];
-        foreach (var action in actions) store.Dispatch([action]);
+        foreach (var action in actions) store.DispatchUnchecked([action]);
         using var inspector = Inspect(store);
         var outcome = await inspector.AskAsync(new { ask = "outcome", place = 1, until = 3, path = (string[])["Items", "01", "Taker"] });
         Assert.Equal([3], outcome.GetProperty("lost").Deserialize<int[]>()!);

@@ -49,8 +49,8 @@ public sealed class LeafNodeTests
     private static Task<NatsServer> StartLeafAsync(Uplink uplink) =>
         NatsServer.StartAsync($$"""leafnodes { remotes: [ { url: "nats://{{uplink.Address}}" } ] }""");
 
-    private static ValueTask<LedgerStore> OpenAsync(NatsServer leaf) => Archives.OpenAsync(
-        leaf.Url, new NatsArchiveOptions { Domain = "hub", Replicas = 3 }, configure: static o => o with { SyncRequiresArchive = true });
+    private static ValueTask<LedgerStore> OpenAsync(NatsServer leaf) =>
+        Archives.OpenAsync(leaf.Url, new NatsArchiveOptions { Domain = "hub", Replicas = 3 });
 
     private static Task SyncAsync(LedgerStore site) => site.Sync.WhenUpToDateAsync(Cancel).WaitAsync(Eventually.Patience, Cancel);
 

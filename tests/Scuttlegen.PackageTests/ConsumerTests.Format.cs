@@ -6,7 +6,7 @@ public sealed partial class ConsumerTests
     private const string Formatted = "Formatted";
 
     private static readonly string[] SafelyFixed =
-        ["SCUT0045", "SCUT0046", "SCUT2005", "SCUT3006", "SCUT3007", "SCUT3010", "SCUT4002", "SCUT4017"];
+        ["SCUT0045", "SCUT0046", "SCUT2005", "SCUT3006", "SCUT3007", "SCUT3010", "SCUT3026", "SCUT4002"];
 
     private static readonly string[] LeftToPerson =
     [

@@ -3,7 +3,7 @@ namespace Scuttlegen.PackageTests;
 /// <content>Programs that are published with Native AOT.</content>
 public sealed partial class ConsumerTests
 {
-    [Fact]
+    [Fact, Trait("Run", "Long")]
     public async Task A_native_program_uses_its_saved_state_until_a_library_changes()
     {
         var folder = consumers.FolderOf("NativeTill");

@@ -16,7 +16,9 @@ public sealed partial class ConsumerTests
 
         var withClock = program.Replace("context.Timestamp", "DateTimeOffset.UtcNow", StringComparison.Ordinal);
         await consumers.WriteAsync("poll", "poll.cs", withClock);
-        Assert.Contains("warning SCUT1001", await VoteAsync("Votes: 2"), StringComparison.Ordinal);
+        var refused = await consumers.RunUntilAsync("Votes: 2", "poll", "run", "poll.cs", "--", "ann");
+        Assert.NotEqual(0, refused.ExitCode);
+        Assert.Contains("error SCUT1001", refused.Output, StringComparison.Ordinal);
 
         async Task<string> VoteAsync(string count)
         {

@@ -6,13 +6,14 @@ public sealed partial class ConsumerTests
     private const string Contract =
         "# wire contract 3\n\"CardAdded\" Released.CardAdded [Text:text]\n"
         + "*CALLS*\"BoardStore\" \"CardAdded\" 1 \"Released.BoardReducers.Add(CardAdded)\" NewGuid:Id\n"
-        + "*DRAWS*\"BoardStore\" \"Released.BoardReducers.Add(CardAdded)\"\n*STORE*\"BoardStore\"\n";
+        + "*DRAWS*\"BoardStore\" \"Released.BoardReducers.Add(CardAdded)\"\n"
+        + "*STORE*\"BoardStore\"\n*STORE*\"BoardStore\" OrdersByClock\n";
 
     [Fact, Slow]
     public async Task One_command_at_a_release_protects_kinds_and_ids()
     {
         Assert.Empty(consumers.Diagnostics("Released"));
-        foreach (var said in new[] { "Shipped 4 line(s)", "nothing to ship" })
+        foreach (var said in new[] { "Shipped 5 line(s)", "nothing to ship" })
         {
             var shipping = await consumers.BuildAsync("Released", "-t:ShipWireContract");
             Assert.True(shipping.ExitCode == 0, shipping.Output);

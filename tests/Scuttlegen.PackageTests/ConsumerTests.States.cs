@@ -38,7 +38,8 @@ public sealed partial class ConsumerTests
         var shipping = await consumers.BuildAsync("Upgraded", "-t:ShipWireContract");
         Assert.True(shipping.ExitCode == 0, shipping.Output);
         Assert.Equal(
-            "# wire contract 3\n\"CardAdded\" Upgraded.CardAdded [Text:text]\n" + states + "*STORE*\"BoardStore\"\n",
+            "# wire contract 3\n\"CardAdded\" Upgraded.CardAdded [Text:text]\n" + states
+                + "*STORE*\"BoardStore\"\n*STORE*\"BoardStore\" OrdersByClock\n",
             await consumers.ReadAsync("Upgraded", "WireContract.Shipped.txt"));
     }
 

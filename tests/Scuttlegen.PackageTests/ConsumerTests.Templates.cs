@@ -58,7 +58,7 @@ public sealed partial class ConsumerTests
     public async Task The_owner_of_a_new_console_application_erases_an_item_from_the_logs_of_all_peers()
     {
         var data = consumers.FolderOf("my-console/my-console/data");
-        await using var nats = await NatsServer.StartAsync();
+        await using var nats = await NatsServer.StartAsync("jetstream { store_dir: \".\" }");
         await using (var early = StartConsole("bob", nats.Url))
         {
             await early.SeesErrorAsync("copy data/invitation.txt from its owner");

@@ -25,7 +25,7 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
     }
 
     [Fact]
-    public void It_is_an_error_in_the_strict_preset()
+    public void It_is_an_error_by_default()
     {
         var error = Assert.Single(consumers.Diagnostics("ImpureAsError"));
         Assert.Contains(": error SCUT1001: ", error, StringComparison.Ordinal);
@@ -99,7 +99,7 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
 
         var shipping = await consumers.BuildAsync("OnlyCrdt", "-t:ShipWireContract");
 
-        Assert.Contains("Save it as UTF-8", shipping.Output, StringComparison.Ordinal);
+        Assert.Contains("save the file as UTF-8", shipping.Output, StringComparison.Ordinal);
         Assert.Equal(content, await File.ReadAllBytesAsync(path, TestContext.Current.CancellationToken));
         File.Delete(path);
     }
@@ -109,13 +109,13 @@ public sealed partial class ConsumerTests(Consumers consumers) : IClassFixture<C
     {
         Assert.Empty(consumers.Diagnostics("Spaced Out"));
         Assert.True(consumers.IsBuilt("Spaced Out"), consumers.Output);
-        foreach (var said in new[] { "Shipped 2 line(s)", "nothing to ship" })
+        foreach (var said in new[] { "Shipped 3 line(s)", "nothing to ship" })
         {
             var shipping = await consumers.BuildAsync("Spaced Out", "-t:ShipWireContract");
             Assert.True(shipping.ExitCode == 0, shipping.Output);
             Assert.Contains(said, shipping.Output, StringComparison.Ordinal);
             Assert.Equal(
-                "# wire contract 3\r\n\"moved\" Spaced.Moved [By:int32]\r\n*STORE*\"PlaceStore\"\r\n",
+                "# wire contract 3\r\n\"moved\" Spaced.Moved [By:int32]\r\n*STORE*\"PlaceStore\"\r\n*STORE*\"PlaceStore\" OrdersByClock\r\n",
                 await consumers.ReadAsync("Spaced Out", "WireContract.Shipped.txt"));
             Assert.Equal("# wire contract 1\r\n", await consumers.ReadAsync("Spaced Out", "WireContract.Unshipped.txt"));
         }

@@ -165,7 +165,7 @@ public sealed class PackageContentTests(Packages packages)
     [InlineData("Scuttlegen.Streams", "Scuttlegen.Runtime")]
     [InlineData("Scuttlegen.AspNetCore", "OpenTelemetry.Api.ProviderBuilderExtensions", "Scuttlegen.Inspector", "Scuttlegen.Streams")]
     [InlineData("Scuttlegen.EntityFrameworkCore", "Microsoft.EntityFrameworkCore.Relational", "Scuttlegen.Rooms")]
-    [InlineData("Scuttlegen.Orleans", "Microsoft.Orleans.Runtime", "Scuttlegen.Postgres")]
+    [InlineData("Scuttlegen.Orleans", "Microsoft.Orleans.Connections.Security", "Microsoft.Orleans.Runtime", "Scuttlegen.Postgres")]
     [InlineData("Scuttlegen.Postgres", "Npgsql", "Scuttlegen.Rooms")]
     [InlineData("Scuttlegen.Rooms", "Scuttlegen.AspNetCore", "Scuttlegen.Ed25519", "Scuttlegen.Sqlite")]
     [InlineData(

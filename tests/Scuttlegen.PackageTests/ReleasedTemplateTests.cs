@@ -1,6 +1,6 @@
 namespace Scuttlegen.PackageTests;
 
-/// <summary>Applications from the templates of the last release work with these packages, unchanged.</summary>
+/// <summary>Applications from the templates of the last release work with these packages, after the changelog's steps.</summary>
 /// <remarks>They run alone, because their builds would starve the tests that wait for a browser.</remarks>
 [Collection(nameof(ReleasedTemplateTests))]
 [CollectionDefinition(nameof(ReleasedTemplateTests), DisableParallelization = true)]

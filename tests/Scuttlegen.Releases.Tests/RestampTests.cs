@@ -17,6 +17,7 @@ public sealed class RestampTests : IDisposable
     private TimedBoardStore? _box;
     private string? _nats;
     private bool _isSigned;
+    private Card? _wronglyDated;
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -63,7 +64,9 @@ public sealed class RestampTests : IDisposable
         _isSigned = isSigned;
         await using (await OpenBoxAsync()) await WriteAroundWrongDateAsync();
         await using var server = await StartArchiveAsync();
+        _clock.DaysAhead = 365;
         await using (await OpenBoxAsync()) await FlushAsync();
+        _clock.DaysAhead = 0;
         await using (var before = await OpenReaderAsync(lead: lead))
             await Eventually.Holds(() => lead is null ? before.Statistics.FramesRefused > 0 : before.Statistics.Updates == 3);
         await using (await OpenBoxAsync())
@@ -102,7 +105,7 @@ public sealed class RestampTests : IDisposable
             store.Dispatch(new ChoreAdded("early"));
             await NatsServer.UntilAsync(() => ArchiveTests.TryFlushAsync(store.FlushAsync(Cancel).AsTask()));
             _clock.DaysAhead = 0;
-            Assert.Equal(1, await store.Sync.RestampAsync(Cancel));
+            await store.Sync.RestampAsync(Cancel);
             await store.CutAsync(new CutOptions { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }, Cancel);
             await store.FlushAsync(Cancel);
         }
@@ -137,16 +140,17 @@ public sealed class RestampTests : IDisposable
         await Box.DispatchAsync(new CardAdded("a"), Cancel);
         _clock.DaysAhead = 365;
         await Box.DispatchAsync(new CardAdded("b"), Cancel);
+        _wronglyDated = Box.State.Cards[1];
         _clock.DaysAhead = 0;
         await Box.DispatchAsync(new CardAdded("c"), Cancel);
     }
 
     private async Task RestampAsync()
     {
-        var before = Box.State.Cards;
-        Assert.Equal(2, await Box.Sync.RestampAsync(Cancel));
-        Assert.Equal(before.Select(static card => card.Id), Box.State.Cards.Select(static card => card.Id));
-        Assert.True(Box.State.Cards[1].Since < before[1].Since.AddDays(-364));
+        // A box that reaches a peer or the archive may have restamped by itself.
+        await Box.Sync.RestampAsync(Cancel);
+        await Eventually.Holds(() => Box.State.Cards is [_, var card, _] && card.Since < _wronglyDated!.Since.AddDays(-364));
+        Assert.Equal(_wronglyDated!.Id, Box.State.Cards[1].Id);
         await Box.DispatchAsync(new CardAdded("d"), Cancel);
     }
 

@@ -72,6 +72,6 @@ public sealed class SplitObservationTests
         object Call(object target, object part) =>
             ((dynamic)target.GetType().GetMethod(method, [part.GetType()])!.Invoke(target, [part])!).Value;
 
-        static string ToJson(object any) => JsonSerializer.Serialize(any, any.GetType());
+        static string ToJson(object any) => JsonSerializer.Serialize(any, any.GetType(), Sample.WholeJson);
     }
 }

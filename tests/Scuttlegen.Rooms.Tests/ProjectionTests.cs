@@ -60,10 +60,59 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         Directory.Delete(Path.Combine(_company.Folder, "sites"), recursive: true);
 
         await StartAsync(Office.RowsOf);
-        await _company.HealthSaysAsync("harbour: A projection");
+        await OvertakeAsync("has not written its rows");
         await ShowsAsync("harbour rust 0");
         await _company.Host.ResumeAsync(Soon);
-        await ShowsAsync();
+        await ShowsAsync("harbour a 0", "harbour b 0", "harbour c 0");
+    }
+
+    [Fact]
+    public async Task New_updates_do_not_make_up_for_those_that_a_restore_has_lost()
+    {
+        await CreateDatabaseAsync("SQLite");
+        await StartAsync(Office.RowsOf);
+        await _company.Host.DispatchAsync("harbour", new Found("rust"), Soon);
+        await _company.StopAsync();
+        _company.Copy("sites", "backup");
+        await StartAsync(Office.RowsOf);
+        await _company.Host.DispatchAsync("harbour", new Found("leak"), Soon);
+        await ShowsAsync("harbour leak 0", "harbour rust 0");
+        await _company.StopAsync();
+        Directory.Delete(Path.Combine(_company.Folder, "sites"), recursive: true);
+        _company.Copy("backup", "sites");
+
+        await StartAsync(Office.RowsOf);
+
+        // Only the authority goes on, as after a restore that it cannot notice.
+        await _company.Host.ReadAsync("harbour", Soon);
+        await _company.Host.Rooms.List().Single(static room => room.Name == "harbour").Store.Sync.ResumeAsync(Soon);
+        await OvertakeAsync("has gone on with others");
+        await _company.Host.CutAsync("harbour", cancellationToken: Soon);
+        await _company.StopAsync();
+        _company.Log.Entries.Clear();
+        await StartAsync(Office.RowsOf);
+        await _company.Host.DispatchAsync("harbour", new Found("d"), Soon);
+        await WhenRefusedAsync("has gone on with others");
+        await ShowsAsync("harbour leak 0", "harbour rust 0");
+        await _company.Host.ResumeAsync(Soon);
+        await ShowsAsync("harbour a 0", "harbour b 0", "harbour c 0", "harbour d 0", "harbour rust 0");
+    }
+
+    [Fact]
+    public async Task A_mark_of_an_earlier_release_is_bound_to_its_room_although_no_row_changes()
+    {
+        await CreateDatabaseAsync("SQLite");
+        await StartAsync(Office.RowsOf);
+        await _company.Host.DispatchAsync("harbour", new Found("rust"), Soon);
+        await ShowsAsync("harbour rust 0");
+        await _company.StopAsync();
+        await using var office = new Office(_database.Options);
+        await office.Database.ExecuteSqlAsync($"UPDATE ProjectionMark SET Token = {Guid.NewGuid()}", Soon);
+
+        await StartAsync(Office.RowsOf);
+        await _company.Host.RetryAsync("harbour", Soon);
+        var marks = office.Set<ProjectionMark>().AsNoTracking().Where(static mark => mark.Room == "harbour");
+        await Waiting.UntilAsync(async () => (await marks.SingleAsync()).Token.Version == 8);
     }
 
     [Fact]
@@ -121,7 +170,7 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         await ShowsAsync();
 
         Task WriteAsync(IRoomProjection<Site> projection, Site site, long updates) =>
-            host.InScopeAsync(services => projection.WriteAsync(site, updates, isResumed: false, services, Soon));
+            host.InScopeAsync(services => projection.WriteAsync(site, new(updates), services, Soon));
     }
 
     [Theory]
@@ -134,6 +183,18 @@ public sealed class ProjectionTests(PostgreSqlServer postgres) : IAsyncDisposabl
         await Waiting.UntilAsync(() => _company.Log.Entries.Any(entry => entry.Exception?.Message.Contains(reason) == true));
         await ShowsAsync(written);
     }
+
+    /// <summary>Gives the room more updates than the rows have behind them.</summary>
+    private async Task OvertakeAsync(string refusal)
+    {
+        foreach (var text in (string[])["a", "b", "c"]) await _company.Host.DispatchAsync("harbour", new Found(text), Soon);
+        await _company.Host.RetryAsync("harbour", Soon);
+        await WhenRefusedAsync(refusal);
+        await _company.HealthSaysAsync("harbour: A projection");
+    }
+
+    private Task WhenRefusedAsync(string words) =>
+        Waiting.UntilAsync(() => _company.Log.Entries.Any(entry => entry.Exception?.Message.Contains(words) == true));
 
     private async Task CreateDatabaseAsync(string database)
     {

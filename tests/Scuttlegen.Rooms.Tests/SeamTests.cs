@@ -6,7 +6,7 @@ namespace Scuttlegen.Rooms.Tests;
 public sealed class SeamTests
 {
     [Theory]
-    [InlineData(typeof(RoomAccess), "Backoff CleanContext")]
+    [InlineData(typeof(RoomAccess), "AttachmentPieces Backoff CleanContext GossipFrame GossipFrameUse PrivateFiles")]
     [InlineData(typeof(AspNetCore.RefusalResult), "CleanContext")]
     [InlineData(typeof(DatabaseExtensions), "")]
     [InlineData(typeof(OrleansExtensions), "")]

@@ -159,7 +159,7 @@ public sealed class SessionComponentTests : IAsyncDisposable
         var former = _shown;
         await _page.InvokeAsync(() => _page.Find(".room-locked-out button").Click());
         await Waiting.UntilAsync(() => _shown != former);
-        await _shown.Sync.WhenUpToDateAsync(Soon);
+        await _shown!.Sync.WhenUpToDateAsync(Soon);
         Assert.Empty(_shown.State.Findings);
     }
 

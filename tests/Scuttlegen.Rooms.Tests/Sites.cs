@@ -83,7 +83,7 @@ public static class SiteRules
 public sealed partial class SiteStore;
 
 /// <summary>The same application, before it had an authority.</summary>
-[GossipStore(typeof(Site), Name = "site", StateVersion = 1)]
+[GossipStore(typeof(Site), Name = "site", StateVersion = 1, OrdersByClock = true)]
 public sealed partial class PlainSiteStore;
 
 [GossipAction("painted")]

@@ -160,7 +160,9 @@ public sealed class WithoutUsersTests(PostgreSqlServer server) : IAsyncDisposabl
     private Uri AddressOf(string room) => new($"ws://{new Uri(_application!.Urls.Single()).Authority}/walls/{room}");
 
     private ValueTask<WallStore> ConnectAsync(string name, string room) => WallStore.OpenAsync(
-        o => o.UseEd25519(Path.Combine(_folder, $"{name}.key")).UseWebSocket(AddressOf(room).ToString()) with { Room = room }, Soon);
+        o => (o with { Room = room }).UseEd25519(Path.Combine(_folder, $"{name}.key")).WithoutOwner().UseMemory()
+                .UseWebSocket(AddressOf(room).ToString()),
+            Soon);
 
     private async Task<HttpStatusCode> KnockAsync(string room)
     {

@@ -148,7 +148,7 @@ internal sealed class Room
         public void Write()
         {
             var action = new BoardAction(BoardKind.Added, ++_room._number, 1, "");
-            Replica.Dispatch(_room._table.IndexOf(action.Kind), action, (long)_room._world.Now.TotalMilliseconds);
+            Replica.DispatchUnchecked(_room._table.IndexOf(action.Kind), action, (long)_room._world.Now.TotalMilliseconds);
             Wake(_room._world.Now);
         }
 

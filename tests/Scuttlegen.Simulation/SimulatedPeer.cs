@@ -167,7 +167,8 @@ internal sealed partial class SimulatedPeer : INetworkPeer
             return null;
         }
 
-        var stamp = _replica.Dispatch(LogEntry.GroupKind, group, wallClock);
+        // Stored logs hold updates without effect, and all peers must replay them alike.
+        var stamp = _replica.DispatchUnchecked(LogEntry.GroupKind, group, wallClock);
         var dispatched = new Dispatched(this, _replica.WrittenCount, actions, stamp, Math.Max(0, wallClock), Table.ApplicationVersion);
         if (_world.IsTraced) _world.Trace($"{this} dispatches {group} as {stamp.Time}");
         _dispatches.Add(dispatched);
@@ -180,7 +181,7 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     public void DispatchLocal()
     {
         if (_replica is null) return;
-        LocalActions.Add(_replica.Dispatch(Table.Kinds.Length, "a local action", WallClock));
+        LocalActions.Add(_replica.DispatchUnchecked(Table.Kinds.Length, "a local action", WallClock));
         _world.See("a local action");
     }
 
@@ -241,7 +242,6 @@ internal sealed partial class SimulatedPeer : INetworkPeer
     public Replica<Board> Load(Random random, Func<ulong> newIncarnation)
     {
         var replica = CreateReplica(random, newIncarnation);
-        CarelessAuthors<Board>.Allow(replica);
         if (NotesCrashes && replica.Authority is { } authority)
             replica.With(Sync.Probation.LoadAsync(authority, Disk.Values, NullLogger.Instance, default).AsTask().GetAwaiter().GetResult());
         if (replica.Authority?.Confirmer.Probation is not null) _world.See("an authority on probation");

@@ -44,6 +44,8 @@ public class SimulationTests
     public void Peers_that_unload_agree_with_one_that_does_not(int extras)
     {
         var seen = new HashSet<string>();
+
+        // Fewer than half of the stories are long enough to unload, so a tenth of the seeds may have none.
         var seeds = QuickRun.IsOn ? 8 : 30;
         Assert.Empty(Runs.RunAll(first: 0, seeds, Extras.Unloading | (Extras)extras, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)));
         Assert.Contains("updates unloaded", seen);

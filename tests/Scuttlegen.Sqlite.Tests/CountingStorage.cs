@@ -3,7 +3,7 @@ using Scuttlegen.Sqlite;
 namespace Scuttlegen.Tests;
 
 /// <summary>A log in a file that counts the batches that a store reads from it.</summary>
-internal sealed class CountingStorage(string path) : IFeedStorage, ICutStorage, ISavedStates, IBatchLookup
+internal sealed class CountingStorage(string path) : IFeedStorage, ISavedStates, IBatchLookup
 {
     private readonly SqliteFeedStorage _log = new(path);
     private int _read;
@@ -65,6 +65,20 @@ internal sealed class CountingStorage(string path) : IFeedStorage, ICutStorage, 
 
     public ValueTask<long?> FindEndAsync(ReadOnlyMemory<byte> state, CancellationToken cancellationToken = default) =>
         _log.FindEndAsync(state, cancellationToken);
+
+    public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default) =>
+        _log.ReadValueAsync(key, cancellationToken);
+
+    public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default) =>
+        _log.WriteValueAsync(key, value, cancellationToken);
+
+    public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default) =>
+        _log.DeleteValueAsync(key, cancellationToken);
+
+    public ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default) =>
+        _log.ListKeysAsync(prefix, cancellationToken);
+
+    public ValueTask DeleteAsync(CancellationToken cancellationToken = default) => ((IFeedStorage)_log).DeleteAsync(cancellationToken);
 
     public ValueTask DisposeAsync() => _log.DisposeAsync();
 

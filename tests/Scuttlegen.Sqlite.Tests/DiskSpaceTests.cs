@@ -118,6 +118,11 @@ public sealed class DiskSpaceTests : IDisposable
         Assert.False(File.Exists(path + "-state-new"));
     }
 
+    /// <summary>The bytes of the pages that the files of the open log take.</summary>
+    private static long SizeOfLog(SmallDisk disk) => new DirectoryInfo(disk.Path("")).GetFiles()
+        .Where(static file => file.Name is "log.db" or "log.db-lock" or "log.db-wal")
+        .Sum(static file => (file.Length + PageSize - 1) / PageSize * PageSize);
+
     /// <returns>Whether the step has succeeded with that much free space.</returns>
     private async Task<bool> TryAsync(SmallDisk disk, Step limited, long free)
     {
@@ -127,10 +132,17 @@ public sealed class DiskSpaceTests : IDisposable
         var life = new Life(this, disk, log);
         foreach (var step in Enum.GetValues<Step>().TakeWhile(step => step != limited)) await life.TakeAsync(step);
 
+        var sizeOfLog = SizeOfLog(disk);
         disk.LeaveFree(free);
         var failure = await Record.ExceptionAsync(() => life.TakeAsync(limited));
         var hasSucceeded = failure is null && !_log.Warnings.Any();
-        if (limited is Step.Save or Step.Backup or Step.CheckedBackup && failure is not null) Assert.Equal(free, disk.Free);
+        if (limited is Step.Save or Step.Backup or Step.CheckedBackup && failure is not null)
+        {
+            // The open store writes its local values in the background, and these may take space meanwhile.
+            var taken = free - disk.Free;
+            Assert.InRange(taken, 0, SizeOfLog(disk) - sizeOfLog);
+        }
+
         await life.CloseAsync();
 
         var context = $"{limited} with {free / PageSize} free pages: {failure}";
@@ -160,6 +172,7 @@ public sealed class DiskSpaceTests : IDisposable
     private sealed class Life(DiskSpaceTests test, SmallDisk disk, SqliteFeedStorage storage)
     {
         private LedgerStore? _store;
+        private int _dispatched;
 
         public int Acknowledged { get; private set; }
 
@@ -180,7 +193,8 @@ public sealed class DiskSpaceTests : IDisposable
         {
             if (_store is not { } store) return;
             _store = null;
-            await store.DisposeAsync();
+            var closing = await Record.ExceptionAsync(() => store.DisposeAsync().AsTask());
+            Assert.Equal(store.State.Notes.Count < _dispatched, closing is StoreFaultedException);
             if (store.History.Count < Written) return;
 
             var stored = storage.Read(store.Source, 1, Written);
@@ -192,6 +206,7 @@ public sealed class DiskSpaceTests : IDisposable
             for (var i = 1; i <= Written; i++)
             {
                 _store!.Dispatch(new Noted($"note {i,20}"));
+                _dispatched = i;
                 if (i % 250 != 0) continue;
                 await _store.FlushAsync(Cancel);
                 Acknowledged = i;

@@ -66,6 +66,8 @@ public sealed class FullDiskTests : IDisposable
             Assert.Throws<StoreFaultedException>(() => store.Dispatch(new Added(1)));
             await Assert.ThrowsAsync<StoreFaultedException>(async () => await store.DispatchAsync(new Added(1), Cancel));
             Assert.Equal(1 + seen.Count, store.State.Value);
+            var closing = await Record.ExceptionAsync(() => store.DisposeAsync().AsTask());
+            Assert.Equal(unawaited.Exists(lost.Contains), closing is StoreFaultedException);
         }
 
         // Apart from acknowledged updates, the history holds only some that were dispatched without waiting.

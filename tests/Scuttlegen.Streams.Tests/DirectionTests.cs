@@ -46,6 +46,21 @@ public class DirectionTests
         Assert.Empty(giver.Probe.Frames);
     }
 
+    [Fact]
+    public async Task A_connection_of_one_room_cannot_write_to_another_store_although_it_knows_its_id()
+    {
+        await using var server = await Peer.CreateAsync();
+        var (mine, theirs) = MemoryDuplex.CreatePair(4096);
+        var raw = new RawPeer(mine);
+        var connection = server.Transport.AddConnection(theirs, new() { Room = "kitchen" });
+        await raw.GreetAsync();
+        await raw.JoinAsync(Peer.Store, Peer.NewSource());
+        await raw.SendFrameAsync(Peer.Store, [1, 2, 3]);
+        await Eventually.Holds(() => connection.GetStatistics() is { FramesIgnored: 1 } or { FramesReceived: 1 });
+        Assert.Empty(server.Probe.Frames);
+        Assert.Equal(0, server.Probe.Connections);
+    }
+
     /// <summary>A fragment does not show whether its frame asks for updates or carries them.</summary>
     [Theory]
     [InlineData(StreamDirection.TakeOnly, 1)]

@@ -1,5 +1,6 @@
 using Scuttlegen.Rooms;
 using Scuttlegen.Storage;
+using Scuttlegen.Tests;
 
 namespace Scuttlegen.Streams.Tests;
 
@@ -21,28 +22,13 @@ public sealed class RoomArrivalTests
     }
 
     /// <summary>Hears its own broadcasts, as if another tab had sent them.</summary>
-    private sealed class TabValues : IKeyValueStorage, ISharedStorage
+    private sealed class TabValues : PlainStorage, ISharedStorage
     {
-        private readonly Dictionary<string, byte[]> _values = [];
-
         public event EventHandler? Appended { add { } remove { } }
 
         public event EventHandler<string>? Heard;
 
         public void Broadcast(string message) => Heard?.Invoke(this, message);
-
-        public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken) => new(_values.GetValueOrDefault(key));
-
-        public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken)
-        {
-            _values[key] = value.ToArray();
-            return default;
-        }
-
-        public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken) => throw new NotSupportedException();
-
-        public ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken) =>
-            throw new NotSupportedException();
 
         public ValueTask<IAsyncDisposable> LockAsync(string lockName, CancellationToken cancellationToken) =>
             throw new NotSupportedException();

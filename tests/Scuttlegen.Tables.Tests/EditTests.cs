@@ -151,7 +151,8 @@ public sealed class EditTests : IAsyncLifetime
         var before = _store.State;
         Assert.False(_store.CanDispatch(actions, out var cause));
         Assert.Equal(rule, cause.DecidedBy);
-        _store.Dispatch(actions);
+        Assert.Equal(cause, Assert.Throws<ActionRefusedException>(() => _store.Dispatch(actions)).Cause);
+        _store.DispatchUnchecked(actions);
         Assert.Same(before, _store.State);
     }
 }

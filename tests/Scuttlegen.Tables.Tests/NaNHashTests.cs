@@ -33,5 +33,5 @@ public sealed partial record Gauge(int Id, double Mean, ImmutableArray<double> M
 
 public sealed record Gauges([EditedBy(AccessRole.Writer)] Table<int, Gauge> All);
 
-[GossipStore(typeof(Gauges), StateVersion = 1, GenericDispatch = true)]
+[GossipStore(typeof(Gauges), StateVersion = 1)]
 public sealed partial class GaugeStore;

@@ -67,7 +67,7 @@ public sealed class ScreenTests : IAsyncLifetime
         var form = Ann.Edit();
         form.Name = "Annie";
         Assert.Equal("Contact.NeedsAuthority", (await _store.SaveIfUnchangedAsync(form, TestContext.Current.CancellationToken))?.DecidedBy);
-        _store.Dispatch(form.PreparePatchIfUnchanged());
+        _store.DispatchUnchecked(form.PreparePatchIfUnchanged());
         Assert.Equal(Ann, _store.State.Contacts[1]);
     }
 
@@ -186,7 +186,7 @@ public sealed record AddressBook([EditedBy(AccessRole.Writer)] Table<int, Contac
     public static AddressBook Apply(AddressBook book, Called action) => book with { Calls = unchecked(book.Calls + 1) };
 }
 
-[GossipStore(typeof(AddressBook), Name = "book", GenericDispatch = true)]
+[GossipStore(typeof(AddressBook), Name = "book")]
 public sealed partial class ContactStore;
 
 [GossipStore(typeof(AddressBook), Name = "book")]

@@ -24,7 +24,7 @@ public sealed class TypedIdTests
         new Random(1).Shuffle(orders);
         foreach (var (i, order) in orders.Index()) network.Dispatch(i % 2, order.PrepareAdd());
         network.Settle();
-        network.Dispatch(0, new Order(OrderId.From(1), Sku.From("a")).PrepareAdd());
+        Assert.Throws<ActionRefusedException>(() => network.Dispatch(0, new Order(OrderId.From(1), Sku.From("a")).PrepareAdd()));
         network.Cut(0, TimeSpan.Zero);
 
         var table = network[1].All;
@@ -86,5 +86,5 @@ public sealed partial record Order(OrderId Id, Sku? Sku);
 
 public sealed record Orders([EditedBy(AccessRole.Writer)] Table<OrderId, Order> All);
 
-[GossipStore(typeof(Orders), StateVersion = 1, GenericDispatch = true)]
+[GossipStore(typeof(Orders), StateVersion = 1)]
 public sealed partial class OrderStore;

@@ -46,6 +46,7 @@ public sealed class BrokenStorageTests
         [PlaceOfAnyState] = (StorageRule.Places, "the place of another state is 2, not null."),
         [KeepsPlaceAfterForgetting] = (StorageRule.Places, "the state's place after batches were deleted is 2, not null."),
         [LocksDuringReplay] = (StorageRule.Stores, "The table is locked."),
+        [DeletesNoValues] = (StorageRule.Deleting, "the value of 'deleted' is "),
     };
 
     public static TheoryData<StorageFlaw> Flaws => [.. Enum.GetValues<StorageFlaw>().Except([None, NeverOpens])];

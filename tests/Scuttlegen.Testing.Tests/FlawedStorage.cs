@@ -45,6 +45,7 @@ public enum StorageFlaw
     ReturnsOwnMemory,
     OneConnection,
     LocksDuringReplay,
+    DeletesNoValues,
 }
 
 /// <summary>What outlasts a <see cref="FlawedStorage"/>, as a file would.</summary>
@@ -77,7 +78,7 @@ internal sealed class FlawedDisk
 
 /// <summary>A storage with all optional abilities that keeps the rules, except for one flaw.</summary>
 internal sealed class FlawedStorage(StorageFlaw flaw, FlawedDisk disk)
-    : IFeedStorage, ICutStorage, ISavedStates, IBatchLookup, IHighWaterMarks, IKeyValueStorage
+    : IFeedStorage, ISavedStates, IBatchLookup, IHighWaterMarks
 {
     private static readonly Source Fixed = NewSource();
 
@@ -110,6 +111,14 @@ internal sealed class FlawedStorage(StorageFlaw flaw, FlawedDisk disk)
         if (flaw == StorageFlaw.NewSourceEachTime) return NewSource();
         return disk.Self ??= flaw == StorageFlaw.OneSourceForAll ? Fixed : NewSource();
     }
+
+    public ValueTask DeleteAsync(CancellationToken cancellationToken = default) => Do(() =>
+    {
+        disk.Batches.Clear();
+        disk.Proofs.Clear();
+        if (flaw != StorageFlaw.DeletesNoValues) disk.Values.Clear();
+        (disk.Store, disk.Self, disk.Cut, disk.State, disk.Noted) = (null, null, null, [], null);
+    });
 
     public ValueTask DisposeAsync() => Do(() => (disk.IsLocked, _isOpen) = (false, false));
 

@@ -98,7 +98,7 @@ public sealed class LogTests : IDisposable
         await Workplace.LinesOfAsync("log", "verify", _place["new.db"]);
 
         // The application reads them like its own.
-        await using var board = await BoardStore.OpenAsync(o => o.UseEd25519(key).UseSqlite(_place["new.db"]), Cancel);
+        await using var board = await BoardStore.OpenAsync(o => o.UseEd25519(key).WithoutOwner().UseSqlite(_place["new.db"]), Cancel);
         Assert.Equal(["Paint the fence", "Last card"], board.State.Cards.Select(static card => card.Title));
 
         async Task<IEnumerable<string>> ActionsInAsync(string log) =>
@@ -201,7 +201,7 @@ public sealed class LogTests : IDisposable
     {
         var (one, other) = (_place.CopyOfRelease("signed.sqlite", "one.db"), _place.CopyOfRelease("signed.sqlite", "other.db"));
         Assert.Equal(["Both logs have the same updates."], await Workplace.LinesOfAsync("log", "diff", one, other));
-        await using (var ann = await BoardStore.OpenAsync(o => o.UseEd25519(Identities.KeyOf(1)).UseSqlite(other), Cancel))
+        await using (var ann = await BoardStore.OpenAsync(o => Log.Signed(o).UseSqlite(other), Cancel))
             await ann.DispatchAsync(new CardAdded("new"), Cancel);
         var result = await Workplace.RunAsync("log", "diff", one, other, "--json");
         Assert.Equal(ExitCode.Finding, result.Code);

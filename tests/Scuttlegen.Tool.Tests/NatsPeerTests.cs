@@ -120,7 +120,7 @@ public sealed class NatsPeerTests : IAsyncLifetime
     public async Task The_updates_of_a_peer_with_a_future_date_are_counted()
     {
         await using var box = await LedgerStore.OpenAsync(
-            o => o.AllowUnsigned().UseNats(Url) with { TimeProvider = new RunningClock { DaysAhead = 365 } },
+            o => o.AllowUnsigned().UseMemory().UseNats(Url) with { TimeProvider = new RunningClock { DaysAhead = 365 } },
             new LedgerTable { IsOrderedByClock = true });
         await box.DispatchAsync(new Scuttlegen.Tests.Added(1), Cancel);
         var peers = await LinesOfAsync("peers", box.At(Url), "--store", "Ledger", "--unsigned", "--json");

@@ -68,7 +68,7 @@ public sealed class PeerLogTests : IAsyncLifetime
         await using var transport = new StreamTransport(new StreamTransportOptions { Listen = new(System.Net.IPAddress.Loopback, 0) });
         var quotas = new Quotas { Authors = [Identities.KeyOf(1).Peer] };
         await using var keeper = await StoreKeeper.OpenAsync(
-            "board", o => o.UseEd25519(Identities.KeyOf(1)).UseTcp(transport) with { Quotas = quotas }, Cancel);
+            "board", o => o.UseEd25519(Identities.KeyOf(1)).UseMemory().UseTcp(transport) with { Quotas = quotas }, Cancel);
         var lines = "abc".Select(static title => $$$"""{"kind":"card.added","action":{"Title":"{{{title}}}","Priority":2}}""");
         await Workplace.LinesOfAsync("keys", "create", _place["bot.key"]);
         string[] import =
@@ -115,7 +115,8 @@ public sealed class PeerLogTests : IAsyncLifetime
             Cancel);
         await Assert.ThrowsAsync<StoreFaultedException>(async () => await store.DispatchAsync(new CardAdded("lost"), Cancel));
         await using var other = new StreamTransport();
-        await using var keeper = await StoreKeeper.OpenAsync("board", o => o.UseEd25519(Identities.KeyOf(3)).UseTcp(other), Cancel);
+        await using var keeper = await StoreKeeper.OpenAsync(
+            "board", o => o.UseEd25519(Identities.KeyOf(3)).UseMemory().UseTcp(other), Cancel);
         var silent = await Assert.ThrowsAsync<IOException>(() => PeerSession.SynchroniseAsync(
             other, keeper, $"{transport.ListensOn}", StreamDirection.TakeOnly, _ => { }, Cancel, patience: TimeSpan.FromSeconds(2)));
         Assert.Contains("has sent nothing for 2 s", silent.Message, StringComparison.Ordinal);

@@ -43,7 +43,7 @@ public sealed class RoomKeyTests : IDisposable
         await Workplace.LinesOfAsync([.. import, "--room-key", _place.RoomKey(2), "--room-key", _place.RoomKey(1)]);
         Assert.Equal(-1, (await File.ReadAllBytesAsync(_log, Cancel)).AsSpan().IndexOf("A secret"u8));
         await using var board = await BoardStore.OpenAsync(
-            o => o.UseEd25519(key).UseRoomKey(Identities.RoomKey(2)).UseSqlite(_log), Cancel);
+            o => o.UseEd25519(key).WithoutOwner().UseRoomKey(Identities.RoomKey(2)).UseSqlite(_log), Cancel);
         Assert.Equal(["Under the second key", "A secret"], board.State.Cards.Select(static card => card.Title));
     }
 

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
 using ReleaseProgram;
@@ -154,6 +155,19 @@ public sealed class ServeTests : IDisposable
         await page.DispatchAsync(new CardAdded("From the page"), Cancel);
         await service.DispatchAsync(new CardAdded("From the service"), Cancel);
         await Eventually.Holds(() => page.State.Cards.Count == 2 && service.State.Cards.Count == 2);
+    }
+
+    [Theory]
+    [InlineData("notes.example", true)]
+    [InlineData("other.example", false)]
+    public async Task Behind_a_proxy_only_the_pages_of_a_named_origin_connect(string site, bool isLetIn)
+    {
+        var options = new ServeOptions { Listen = ServeOptions.Nowhere, WebSocket = "127.0.0.1:0", Origins = ["https://notes.example"] };
+        await using var server = await StartAsync(options, new KeptStore { Name = "board" });
+        using var page = new ClientWebSocket { Options = { Proxy = null } };
+        page.Options.SetRequestHeader("Host", site);
+        page.Options.SetRequestHeader("Origin", $"https://{site}");
+        Assert.Equal(isLetIn, await Record.ExceptionAsync(() => page.ConnectAsync(server.WebSocket!, Cancel)) is null);
     }
 
     [Fact]
@@ -399,7 +413,7 @@ public sealed class ServeTests : IDisposable
     }
 
     [Fact]
-    public async Task A_relay_whose_only_problem_is_refused_direct_frames_answers_200()
+    public async Task A_relay_whose_only_problem_is_refused_direct_frames_answers_503_and_names_it()
     {
         await using var nats = await NatsServer.StartAsync(
             Sites.Users(("site", ""), ("relay", """permissions: { publish: { allow: "scuttlegen.*.all" } }""")));
@@ -411,7 +425,8 @@ public sealed class ServeTests : IDisposable
         Assert.Contains("single peers", server.Stores[0].Keeper.Health.Problems[0].Message, StringComparison.Ordinal);
         using var client = new HttpClient { BaseAddress = server.Monitor };
         using var answer = await client.GetAsync("health", Cancel);
-        Assert.Equal(200, (int)answer.StatusCode);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
+        Assert.Contains("single peers", await answer.Content.ReadAsStringAsync(Cancel), StringComparison.Ordinal);
     }
 
     private static Func<StoreOptions, StoreOptions> Dial(Server server) => o => o.UseTcp(dial: [server.ListensOn!.ToString()]);

@@ -91,6 +91,23 @@ public sealed class TextFileTests : IDisposable
         Assert.Throws<UsageException>(() => WireContract.Read([_place.Write("contract.txt", "# notes\n\"a\" Shop.A [V:text]")]));
     }
 
+    [Fact]
+    public void A_contract_is_read_however_it_was_saved() => Assert.All(SavedContract.Neighbours(100), saved =>
+    {
+        var path = _place["contract.txt"];
+        File.WriteAllBytes(path, saved.Bytes);
+        if (saved.IsOtherCodePage)
+        {
+            var refused = Assert.Throws<UsageException>(() => WireContract.Read([path]));
+            Assert.Contains("Save the file as UTF-8", refused.Message, StringComparison.Ordinal);
+            return;
+        }
+
+        var contract = WireContract.Read([path]);
+        Assert.Equal("[Text:text]", contract.Find(saved.Name)?.Root.Print());
+        Assert.Equal("[Size:int32]", contract.Find(saved.Name + ".old")?.Root.Print());
+    });
+
     [Theory]
     [InlineData("4,194,304 characters", "log", "import", "new.db", "--store", "board", "--unsigned", "--input")]
     [InlineData("16,777,216 characters", "serve", "--config")]

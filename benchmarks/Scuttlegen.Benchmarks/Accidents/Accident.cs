@@ -16,7 +16,7 @@ internal static class Accident
     {
         var key = Ed25519Key.Create();
         var user = Task.FromResult<string?>($"{Guid.NewGuid()}");
-        return new(DeskStore.OpenAsync, $"ws://127.0.0.1:{port}/rooms", (_, o) => o.UseEd25519(key), _ => user);
+        return new(DeskStore.OpenAsync, $"ws://127.0.0.1:{port}/rooms", (_, o) => o.UseEd25519(key).UseMemory(), _ => user);
     }
 
     public static async Task RunAsync(string name, string port)

@@ -22,7 +22,7 @@ internal sealed record Client(Action<double> Type, Func<int> CountKeys, Action<A
 
     private static async Task<Client> ConnectToPeerAsync(string address)
     {
-        var store = await TypedNoteStore.OpenAsync(o => o.UseEd25519().UseWebSocket(address));
+        var store = await TypedNoteStore.OpenAsync(o => o.UseEd25519().WithoutOwner().UseMemory().UseWebSocket(address));
         while (store.Peers.IsEmpty) await Task.Delay(10);
         return new(
             share => store.Dispatch(

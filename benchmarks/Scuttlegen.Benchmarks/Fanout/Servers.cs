@@ -79,7 +79,8 @@ internal static class Servers
         {
             var transport = new StreamTransport(new StreamTransportOptions { MaxConnections = 2000 });
             await TypedNoteStore.OpenAsync(
-                o => (folder is null ? o : o.UseSqlite(Path.Combine(folder, $"{room}.db"))).UseEd25519().UseTcp(transport));
+                o => (folder is null ? o.UseMemory() : o.UseSqlite(Path.Combine(folder, $"{room}.db")))
+                    .UseEd25519().WithoutOwner().UseTcp(transport));
             return transport;
         }
     }

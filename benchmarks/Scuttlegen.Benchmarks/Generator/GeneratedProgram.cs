@@ -23,9 +23,6 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
     private const int SlicesOfStore = 10;
     private const int Payloads = 50;
 
-    /// <summary>Whether Scuttlegen's stores have <c>GenericDispatch</c>.</summary>
-    public bool IsGeneric { get; init; }
-
     private int Stores => IsNested ? 4 : 1;
 
     private string Using => Marking == Marking.None ? "" : $"using {Marking};";
@@ -156,7 +153,7 @@ internal sealed record GeneratedProgram(int Actions, bool IsNested, Marking Mark
         text.Append(Name($"public sealed record State{store}({string.Join(", ", slices.Select(s => Name($"Slice{s} Of{s}")))});\n"));
         var plain = Name($"public abstract void Dispatch(object a); public abstract void Dispatch<T>(System.Func<State{store}, T> a);");
         text.Append(Marking == Marking.Scuttlegen
-            ? Name($"[GossipStore(typeof(State{store}), GenericDispatch = {(IsGeneric ? "true" : "false")})] public sealed partial class Store{store};\n")
+            ? Name($"[GossipStore(typeof(State{store}))] public sealed partial class Store{store};\n")
             : Name($"public abstract class Store{store} {{ {plain} }}\n"));
         return text.ToString();
     }

@@ -32,7 +32,7 @@ internal static class KeyFigures
 
     private static async Task PrintAsync(Toolkit toolkit)
     {
-        var program = new GeneratedProgram(Actions, IsNested: false, toolkit.Marking) { IsGeneric = true };
+        var program = new GeneratedProgram(Actions, IsNested: false, toolkit.Marking);
         var bystanders = Enumerable.Range(0, Bystanders)
             .Select(static i => (GeneratedProgram.BystanderPath(i), GeneratedProgram.Bystander(i, "", "0")));
         var editor = new Editor(toolkit, program.Files().Concat(bystanders));

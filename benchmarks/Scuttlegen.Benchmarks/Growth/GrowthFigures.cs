@@ -51,8 +51,8 @@ internal sealed class GrowthFigures(string folder)
     public ValueTask<PollStore> OpenAsync(string name, Func<StoreOptions, StoreOptions>? configure = null, bool isStored = true) =>
         PollStore.OpenSavingAsync(options =>
         {
-            options = options.UseEd25519(PathOf($"{name}.key")) with { LoggerFactory = NullLoggerFactory.Instance };
-            if (isStored) options = options.UseSqlite(PathOf($"{name}.db"));
+            options = options.UseEd25519(PathOf($"{name}.key")).WithoutOwner() with { LoggerFactory = NullLoggerFactory.Instance };
+            options = isStored ? options.UseSqlite(PathOf($"{name}.db")) : options.UseMemory();
             return configure?.Invoke(options) ?? options;
         });
 

@@ -11,7 +11,7 @@ public sealed partial record Voted(Voter Voter);
 public sealed record Poll(GCounter Votes, ORSet<Voter> Present, LWWRegister<DateTimeOffset> LastVote);
 
 /// <summary>A poll of CRDTs, in calls that earlier releases have too.</summary>
-[GossipStore(typeof(Poll), OrdersByClock = true)]
+[GossipStore(typeof(Poll))]
 public sealed partial class PollStore
 {
     [Reducer]

@@ -15,7 +15,8 @@ internal static class ArchiveThroughput
     {
         await using var nats = await LocalNats.StartAsync(1);
         List<TimeSpan> fromPeer = [], fromArchive = [];
-        await using (var author = await CounterStore.OpenAsync(o => o.AllowUnsigned().UseNats(nats.Url, new NatsArchiveOptions())))
+        await using (var author = await CounterStore.OpenAsync(
+            o => o.AllowUnsigned().UseMemory().UseNats(nats.Url, new NatsArchiveOptions())))
         {
             for (var i = 0; i < Count; i++) author.Dispatch(new Incremented(i));
             await FlushAsync(author);
@@ -59,7 +60,7 @@ internal static class ArchiveThroughput
         await Parallel.ForAsync(0, rooms, new ParallelOptions { MaxDegreeOfParallelism = 32 }, async (i, cancel) =>
         {
             stores[i] = await CounterStore.OpenAsync(
-                o => (o with { Room = i.ToString(CultureInfo.InvariantCulture) }).AllowUnsigned().UseNats(transport), cancel);
+                o => (o with { Room = i.ToString(CultureInfo.InvariantCulture) }).AllowUnsigned().UseMemory().UseNats(transport), cancel);
             await visit(stores[i]);
         });
         await Parallel.ForEachAsync(stores, static async (store, _) => await store.DisposeAsync());
@@ -68,7 +69,7 @@ internal static class ArchiveThroughput
     private static async Task<TimeSpan> JoinAsync(Func<StoreOptions, StoreOptions> connect)
     {
         var watch = Stopwatch.StartNew();
-        await using var newcomer = await CounterStore.OpenAsync(o => connect(o.AllowUnsigned()));
+        await using var newcomer = await CounterStore.OpenAsync(o => connect(o.AllowUnsigned().UseMemory()));
         await UntilAsync(newcomer, Count);
         return watch.Elapsed;
     }

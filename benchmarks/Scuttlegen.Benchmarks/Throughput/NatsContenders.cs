@@ -23,9 +23,10 @@ internal sealed class NatsContenders(string url, Action<long> received) : IAsync
     {
         "core" => OpenCoreAsync(),
         "key-value" => OpenBucketAsync(),
-        "signed" => OpenStoresAsync((o, _) => o.UseEd25519().UseNats(url)),
+        "signed" => OpenStoresAsync((o, _) => o.UseEd25519().WithoutOwner().UseMemory().UseNats(url)),
         "archived" => OpenStoresAsync(
-            (o, path) => o.UseEd25519($"{path}.key").UseSqlite($"{path}.db").UseNats(url, archive: new NatsArchiveOptions())),
+            (o, path) => o.UseEd25519($"{path}.key").WithoutOwner().UseSqlite($"{path}.db")
+                    .UseNats(url, archive: new NatsArchiveOptions())),
         _ => throw new ArgumentException($"Name one of: {string.Join(", ", Names)}.", nameof(name)),
     };
 

@@ -30,7 +30,7 @@ internal static class NatsThroughput
     public static async Task ReceiveAsync(string url, int count)
     {
         var complete = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var store = await CounterStore.OpenAsync(o => o.AllowUnsigned().UseNats(url));
+        await using var store = await CounterStore.OpenAsync(o => o.AllowUnsigned().UseMemory().UseNats(url));
         using var events = store.SubscribeToEvents(static happened => Console.Error.WriteLine($"  receiver: {happened.Message}"));
         using var states = store.Subscribe(_ =>
         {
@@ -50,7 +50,7 @@ internal static class NatsThroughput
 
     private static async Task<(TimeSpan ToDispatch, TimeSpan ToApply)> RoundAsync(string url)
     {
-        await using var store = await CounterStore.OpenAsync(o => o.AllowUnsigned().UseNats(url));
+        await using var store = await CounterStore.OpenAsync(o => o.AllowUnsigned().UseMemory().UseNats(url));
         var joined = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var events = store.SubscribeToEvents(happened =>
         {

@@ -39,7 +39,8 @@ internal static class RoomFigures
         for (var room = 0; room < rooms; room++)
         {
             foreach (var transport in transports)
-                stores.Add(await CounterStore.OpenAsync(o => (o with { Room = $"{room}" }).AllowUnsigned().UseTransport(transport)));
+                stores.Add(await CounterStore.OpenAsync(
+                o => (o with { Room = $"{room}" }).AllowUnsigned().UseMemory().UseTransport(transport)));
         }
 
         var watch = Stopwatch.StartNew();

@@ -149,7 +149,7 @@ public sealed record FileSet(ImmutableDictionary<Guid, ImmutableArray<byte>> Con
     public static FileSet Initial { get; } = new(ImmutableDictionary<Guid, ImmutableArray<byte>>.Empty);
 }
 
-[GossipStore(typeof(FileSet), StateVersion = 1)]
+[GossipStore(typeof(FileSet), StateVersion = 1, OrdersByClock = false)]
 public sealed partial class FileStore
 {
     [Reducer]

@@ -40,7 +40,7 @@ internal sealed class TillFolder(string folder, int sales, int together)
 
         StoreOptions Configure(StoreOptions options)
         {
-            options = options.UseEd25519(PathOf($"{name}.key")).UseSqlite(PathOf($"{name}.db"));
+            options = options.UseEd25519(PathOf($"{name}.key")).WithoutOwner().UseSqlite(PathOf($"{name}.db"));
             return configure?.Invoke(options) ?? options;
         }
     }

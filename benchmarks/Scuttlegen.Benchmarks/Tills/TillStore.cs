@@ -19,7 +19,7 @@ public sealed record Till(long Sales, long Pieces, [LocalSlice] Selection Select
 }
 
 /// <summary>A store whose reducer costs next to nothing, so that the figures are those of the library.</summary>
-[GossipStore(typeof(Till), OrdersByClock = true)]
+[GossipStore(typeof(Till))]
 public sealed partial class TillStore
 {
     [Reducer]

@@ -46,7 +46,7 @@ public static class Writers
         var rooms = new RoomSet<ShoppingStore>(
             ShoppingStore.OpenAsync,
             $"{address}/lists",
-            (_, o) => o.UseEd25519(Path.Combine(keys, $"{name}.key")),
+            (_, o) => o.UseEd25519(Path.Combine(keys, $"{name}.key")).UseMemory(),
             configureConnection: o => o with { ConfigureWebSocket = socket => socket.Cookies = cookies });
         return (await rooms.OpenAsync("home")).Store;
     }

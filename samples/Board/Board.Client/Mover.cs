@@ -25,7 +25,7 @@ public sealed class Mover(BoardStore store, UndoStack<BoardState> undo)
         var others = state.CardsIn(column).Where(other => other.Id != card).ToList();
         var index = before is { } next ? others.IndexOf(next) : others.Count;
         var staysInPlace = state.CardsIn(column).ElementAtOrDefault(index)?.Id == card;
-        if (MayWrite && !staysInPlace) undo.Dispatch(state.MoveCard(card, column, index));
+        if (MayWrite && !staysInPlace) undo.TryDispatch(state.MoveCard(card, column, index));
     }
 
     /// <summary>Called by <c>board.js</c>. A column takes the place of another one.</summary>
@@ -33,7 +33,7 @@ public sealed class Mover(BoardStore store, UndoStack<BoardState> undo)
     public void DropColumn(Guid column, Guid target)
     {
         var state = store.State;
-        if (MayWrite && column != target) undo.Dispatch(state.MoveColumn(column, state.VisibleColumns.IndexOf(target)));
+        if (MayWrite && column != target) undo.TryDispatch(state.MoveColumn(column, state.VisibleColumns.IndexOf(target)));
     }
 
     /// <summary>Moves a card by a number of columns to the right, and by a number of cards downwards.</summary>
@@ -43,7 +43,7 @@ public sealed class Mover(BoardStore store, UndoStack<BoardState> undo)
         var column = state.VisibleColumns.ElementAtOrDefault(state.VisibleColumns.IndexOf(card.Column) + columns);
         var index = state.CardsIn(card.Column).IndexOf(card.Id) + cards;
         if (!MayWrite || column is null || index < 0 || (columns == 0 && index >= state.CardsIn(column.Id).Count)) return;
-        undo.Dispatch(state.MoveCard(card.Id, column.Id, index));
+        undo.TryDispatch(state.MoveCard(card.Id, column.Id, index));
         if (columns != 0) ToFocus = (card.Id, column.Id);
 
         var neighbours = store.State.CardsIn(column.Id);
@@ -56,7 +56,7 @@ public sealed class Mover(BoardStore store, UndoStack<BoardState> undo)
         var state = store.State;
         var index = state.VisibleColumns.IndexOf(column.Id) + columns;
         if (!MayWrite || index < 0 || index >= state.VisibleColumns.Count) return;
-        undo.Dispatch(state.MoveColumn(column.Id, index));
+        undo.TryDispatch(state.MoveColumn(column.Id, index));
         Announcement = $"{state.ColumnOf(column.Id).Caption()}: column {index + 1} of {state.VisibleColumns.Count}";
     }
 }

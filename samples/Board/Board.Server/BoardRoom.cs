@@ -33,7 +33,7 @@ internal sealed class BoardRoom(Genesis invitation)
         _gossip = app.Services.GetRequiredService<StreamTransport>();
         await (File.Exists(earlierLog) ? rooms.ImportAsync(Name, earlierLog, invitation) : rooms.CreateAsync(Name));
         await rooms.ReadAsync(Name);
-        app.MapGossip(options: new() { FindTransport = ConnectAsync });
+        app.MapGossip(options: new() { FindTransport = ConnectAsync }).AllowAnonymous();
 
         // Only for files. The host would make a user who reaches its own WebSocket a writer of the board.
         app.UseWhen(context => context.Request.Path.StartsWithSegments($"/rooms/{Name}/files"), files => files.Use(SignInAsVisitor));

@@ -18,18 +18,17 @@ internal static class Commands
         switch (words)
         {
             case ["add", ..] when line.Trim()[3..].Trim() is { Length: > 0 } title && shown.VisibleColumns is [var first, ..]:
-                store.Dispatch(state => state.AddCard(first.Id, title));
-                return $"Added to {Printer.WithoutControls(first.Caption())}.";
+                return store.TryDispatch(state => state.AddCard(first.Id, title))?.Message
+                    ?? $"Added to {Printer.WithoutControls(first.Caption())}.";
             case ["move", var number, var start] when Find(shown, number) is { } card && FindColumn(shown, start) is { } column:
-                store.Dispatch(state => state.MoveCard(card.Id, column.Id, index: int.MaxValue));
-                return $"Moved to {Printer.WithoutControls(column.Caption())}.";
+                return store.TryDispatch(state => state.MoveCard(card.Id, column.Id, index: int.MaxValue))?.Message
+                    ?? $"Moved to {Printer.WithoutControls(column.Caption())}.";
             case ["write", var number, var text] when Find(shown, number) is { Description: var description } card:
                 var addition = description.Length == 0 ? text : $"\n{text}";
-                store.Dispatch(new DescriptionEdited(card.Id, description.PrepareInsert(description.Length, addition)));
-                return "Written.";
+                return store.TryDispatch(new DescriptionEdited(card.Id, description.PrepareInsert(description.Length, addition)))?.Message
+                    ?? "Written.";
             case ["vote", var number] when Find(shown, number) is { } card:
-                store.Dispatch(new VoteGiven(card.Id));
-                return "Voted.";
+                return store.TryDispatch(new VoteGiven(card.Id))?.Message ?? "Voted.";
             default:
                 return Help;
         }

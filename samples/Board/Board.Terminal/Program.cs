@@ -25,7 +25,8 @@ await using var store = await BoardStore.OpenAsync(o => o
     .UseEd25519(Path.Combine(folder, "board.key"))
     .UseSqlite(Path.Combine(folder, $"{invitation.Owner}.db"))
     .UseWebSocket(new Uri(server, "gossip").AbsoluteUri) with { Genesis = invitation });
-if (store.State.NameOf(store.Source.Peer) != name) store.Dispatch(new Introduced(name));
+if (store.State.NameOf(store.Source.Peer) != name && store.TryDispatch(new Introduced(name)) is { } refusal)
+    Console.WriteLine($"Your name is not on the board. {refusal}");
 using var presence = store.Join(new Whereabouts());
 
 // Numbers in commands are those that were printed last.

@@ -9,6 +9,7 @@ builder.RootComponents.Add<App>("#app");
 
 var server = builder.HostEnvironment.BaseAddress;
 var key = await BrowserKey.LoadOrCreateAsync();
-builder.Services.AddCanvasStore((_, o) => o.UseBrowserKey(key).UseIndexedDb("canvas").UseWebSocket($"{server}gossip"));
+builder.Services.AddCanvasStore((_, o) => o
+    .UseBrowserKey(key).WithoutOwner().UseIndexedDb("canvas").UseWebSocket($"{server}gossip"));
 
 await builder.Build().RunAsync();

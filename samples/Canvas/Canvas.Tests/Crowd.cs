@@ -24,7 +24,8 @@ internal sealed class Crowd : IAsyncDisposable
         {
             var key = Ed25519Key.Create();
             crowd._keys.Add(key);
-            crowd._peers.Add(await CanvasStore.OpenAsync(o => o.UseEd25519(key).UseWebSocket($"{address}/gossip")));
+            crowd._peers.Add(await CanvasStore.OpenAsync(
+                o => o.UseEd25519(key).WithoutOwner().UseMemory().UseWebSocket($"{address}/gossip")));
             crowd._hands.Add(crowd._peers[i].Join(new Hand(Names[i % Names.Length], Colour: 0)));
         }
 

@@ -35,5 +35,5 @@ public sealed record Piece(Stamp Stamp, Drawn Line)
     public (Source Author, long Stroke) Stroke => (Stamp.Source, Line.Stroke);
 }
 
-[GossipStore(typeof(Drawing), Name = "canvas", OrdersByClock = true, GenericDispatch = true)]
+[GossipStore(typeof(Drawing), Name = "canvas")]
 public sealed partial class CanvasStore;

@@ -33,6 +33,7 @@ public sealed class OpenRoom : IAsyncDisposable
         var store = await ChatStore.OpenAsync(o => (o with { Room = invitation.Room })
             .UseIndexedDb($"chat-{invitation.Room}")
             .UseBrowserKey(key)
+            .WithoutOwner()
             .UseBrowserRoomKeys(keys)
             .UseAttachmentHost(invitation.Gossip.ToString())
             .UseTransports(o => o.UseTabs(), o => o.UseWebSocket(invitation.Gossip.ToString())));

@@ -51,6 +51,7 @@ command.SetAction(async (arguments, cancellationToken) =>
         await using var store = await ChatStore.OpenAsync(
             o => (o with { Room = way.Room })
                 .UseEd25519(Path.Combine(data, "me.key"))
+                .WithoutOwner()
                 .UseSqlite(Path.Combine(data, $"{way.Room}.db"))
                 .UseRoomKey(key)
                 .UseWebSocket(way.Gossip.ToString()),

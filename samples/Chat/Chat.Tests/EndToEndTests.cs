@@ -93,7 +93,8 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         using var key = Ed25519Key.Create();
         using var roomKey = RoomKey.Import(invitation.Key.Span);
         await using var carol = await ChatStore.OpenAsync(
-            o => (o with { Room = invitation.Room }).UseEd25519(key).UseRoomKey(roomKey).UseWebSocket(address).UseAttachmentHost(address),
+            o => (o with { Room = invitation.Room }).WithoutOwner().UseMemory()
+                .UseEd25519(key).UseRoomKey(roomKey).UseWebSocket(address).UseAttachmentHost(address),
             cancellationToken);
         await Eventually.Holds(() => Pictures().Any());
         await using var wall = carol.Attachments.OpenRead(Pictures().Single());
@@ -135,7 +136,8 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
     {
         using var key = Ed25519Key.Create();
         await using var eve = await ChatStore.OpenAsync(
-            o => (o with { Room = invitation.Room }).UseEd25519(key).UseWebSocket(invitation.Gossip.ToString()),
+            o => (o with { Room = invitation.Room }).WithoutOwner().UseMemory()
+                .UseEd25519(key).UseWebSocket(invitation.Gossip.ToString()),
             TestContext.Current.CancellationToken);
         await Eventually.Holds(() => eve.History.Count == updates);
         Assert.Equal(Room.Initial, eve.State);
@@ -148,7 +150,7 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         using var key = RoomKey.Import(invitation.Key.Span);
         await using var store = await ChatStore.OpenAsync(
             o => (o with { Room = invitation.Room })
-                .UseEd25519($"{folder}/server.key").UseSqlite($"{folder}/{invitation.Room}.db").UseRoomKey(key),
+                .WithoutOwner().UseEd25519($"{folder}/server.key").UseSqlite($"{folder}/{invitation.Room}.db").UseRoomKey(key),
             TestContext.Current.CancellationToken);
         store.Dispatch(new Said(message));
         return new Uri(invitation.ToString()).Fragment;
@@ -159,7 +161,8 @@ public sealed class EndToEndTests(Chromium chromium) : IDisposable
         using var key = Ed25519Key.Create();
         using var roomKey = RoomKey.Import(invitation.Key.Span);
         await using var member = await ChatStore.OpenAsync(
-            o => (o with { Room = invitation.Room }).UseEd25519(key).UseRoomKey(roomKey).UseWebSocket(invitation.Gossip.ToString()),
+            o => (o with { Room = invitation.Room }).WithoutOwner().UseMemory()
+                .UseEd25519(key).UseRoomKey(roomKey).UseWebSocket(invitation.Gossip.ToString()),
             TestContext.Current.CancellationToken);
         await Eventually.Holds(() => member.State.Messages.Values.Any(said => said.Text == message));
     }

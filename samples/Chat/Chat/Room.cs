@@ -52,5 +52,5 @@ public sealed record Room(string Name, ImmutableSortedDictionary<PeerId, string>
 public sealed record Message(string Text, DateTimeOffset SaidAt, bool IsEdited = false, Attachment? Picture = null);
 
 /// <summary>A room that all its members see alike.</summary>
-[GossipStore(typeof(Room), Name = "chat", OrdersByClock = true, GenericDispatch = true)]
+[GossipStore(typeof(Room), Name = "chat", OrdersByClock = true)]
 public sealed partial class ChatStore;

@@ -10,6 +10,6 @@ builder.RootComponents.Add<App>("#app");
 using var server = new HttpClient { BaseAddress = new Uri(builder.HostEnvironment.BaseAddress) };
 var nats = await server.GetStringAsync("nats");
 var key = await BrowserKey.LoadOrCreateAsync();
-builder.Services.AddLifeStore((_, o) => o.UseBrowserKey(key).UseIndexedDb("life").UseNats(nats));
+builder.Services.AddLifeStore((_, o) => o.UseBrowserKey(key).WithoutOwner().UseIndexedDb("life").UseNats(nats));
 
 await builder.Build().RunAsync();

@@ -25,7 +25,7 @@ catch (HttpRequestException)
 
 // What it writes is not kept, so neither is the key: each run is another player.
 using var key = Ed25519Key.Create();
-await using var store = await LifeStore.OpenAsync(o => o.UseEd25519(key).UseNats(nats));
+await using var store = await LifeStore.OpenAsync(o => o.UseEd25519(key).WithoutOwner().UseMemory().UseNats(nats));
 AnsiConsole.AlternateScreen(() => new Game(store).Play());
 await store.FlushAsync();
 return 0;

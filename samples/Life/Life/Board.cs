@@ -16,5 +16,5 @@ public sealed record Board(ImmutableArray<uint> Rows, int Generation)
     public bool IsAlive(int column, int row) => (Rows[row] >> column & 1) == 1;
 }
 
-[GossipStore(typeof(Board), Name = "life", OrdersByClock = true, GenericDispatch = true)]
+[GossipStore(typeof(Board), Name = "life")]
 public sealed partial class LifeStore;

@@ -60,9 +60,8 @@ public sealed partial class CustomerViewModel : ObservableObject, IDisposable
     private async Task PlaceOrderAsync()
     {
         var order = new OrderPlaced(Guid.NewGuid(), Basket);
-        Refusal = _store.CanDispatch(order, out var cause) ? null : cause;
+        Refusal = await _store.TryDispatchAsync(order);
         if (Refusal is not null) return;
-        await _store.DispatchAsync(order);
         (Basket, Tab) = ([], 0);
         Orders.Selected = _store.State.Orders.Find(order.Id);
     }

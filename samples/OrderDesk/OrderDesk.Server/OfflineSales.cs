@@ -30,7 +30,7 @@ internal static class OfflineSales
 
         RoomsBuilder<T> Keep<T>(string name, RoomsBuilder<T> rooms) =>
             (postgres is null ? rooms.UseSqliteFolder($"{folder}/{name}") : rooms.UsePostgres(postgres, schema: name))
-            .UsePreset05();
+            .Configure(static o => o with { Checkpoints = true, KeepHistory = TimeSpan.FromDays(90) });
     }
 
     private static IQueryable<string> RoomsOf(ClaimsPrincipal user, IServiceProvider scope) =>

@@ -21,5 +21,5 @@ public sealed record Catalogue(AccessControl Access, [Mirrored] Table<int, Produ
 [Row("product")]
 public sealed partial record Product(int Id, string Name, decimal Price);
 
-[GossipStore(typeof(Catalogue), Name = "catalogue", StateVersion = 1, HasAuthority = true, RequireRights = true, GenericDispatch = true)]
+[GossipStore(typeof(Catalogue), Name = "catalogue", StateVersion = 1, HasAuthority = true, RequireRights = true)]
 public sealed partial class CatalogueStore;

@@ -4,7 +4,7 @@ using Scuttlegen.Sync;
 namespace OrderDesk;
 
 /// <summary>The rules that a device can check offline. Prices, stock and credit are for the back office to decide.</summary>
-[GossipStore(typeof(Customer), Name = "customer", StateVersion = 1, HasAuthority = true, RequireRights = true, GenericDispatch = true)]
+[GossipStore(typeof(Customer), Name = "customer", StateVersion = 1, HasAuthority = true, RequireRights = true)]
 public sealed partial class CustomerStore
 {
     public const int MaxLines = 100, MaxQuantity = 9999, QuoteDays = 7;

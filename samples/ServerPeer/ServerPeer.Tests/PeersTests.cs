@@ -31,7 +31,7 @@ public sealed class PeersTests
         Assert.Equal(peers.Select(peer => peer.Source.Peer), bookings.Select(booking => booking.BookedBy));
 
         ValueTask<BookingStore> OpenAsync(string name, Func<StoreOptions, StoreOptions> transport) =>
-            BookingStore.OpenAsync(o => transport(o.UseEd25519(folder[$"{name}.key"])), Cancel);
+            BookingStore.OpenAsync(o => transport(o.UseEd25519(folder[$"{name}.key"]).WithoutOwner().UseMemory()), Cancel);
     }
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class TableTests(PostgreSqlServer postgreSql)
         var table = await TestTable.CreateAsync(isPostgreSql, postgreSql, folder);
 
         // Alice books a room while she is offline. Nobody hears of it yet.
-        Func<StoreOptions, StoreOptions> alice = o => o.UseEd25519(folder["alice.key"]).UseSqlite(folder["alice.db"]);
+        Func<StoreOptions, StoreOptions> alice = o => o.UseEd25519(folder["alice.key"]).WithoutOwner().UseSqlite(folder["alice.db"]);
         await using (var offline = await BookingStore.OpenAsync(alice, Cancel)) offline.Dispatch(Tea("alice"));
 
         await using var server = await RunningServer.StartAsync(folder.Path, table.Arguments);

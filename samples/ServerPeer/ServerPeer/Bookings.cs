@@ -13,7 +13,7 @@ namespace ServerPeer;
 [JsonDerivedType(typeof(RoomBooked), "room.booked")]
 [JsonDerivedType(typeof(BookingConfirmed), "booking.confirmed")]
 [JsonDerivedType(typeof(BookingCancelled), "booking.cancelled")]
-public interface IBookingAction;
+public interface IBookingAction : IGossipAction;
 
 /// <summary>Somebody wants a room for an hour.</summary>
 /// <param name="Id">Chosen by the author. An action with a known id changes nothing, so it may be imported twice.</param>
@@ -116,16 +116,5 @@ public static class ScheduleRules
     }
 }
 
-[GossipStore(typeof(Schedule), Name = "bookings", StateVersion = 1, OrdersByClock = true, GenericDispatch = true)]
-public sealed partial class BookingStore
-{
-    /// <summary>Dispatches an action of any kind, unless it would change nothing.</summary>
-    /// <returns>Its stamp; <see langword="null"/> if it was not dispatched.</returns>
-    public Stamp? TryDispatch(IBookingAction action) => action switch
-    {
-        RoomBooked booked => this.CanDispatch(booked) ? this.Dispatch(booked) : null,
-        BookingConfirmed confirmed => this.CanDispatch(confirmed) ? this.Dispatch(confirmed) : null,
-        BookingCancelled cancelled => this.CanDispatch(cancelled) ? this.Dispatch(cancelled) : null,
-        _ => throw new ArgumentException($"{action.GetType().Name} is missing in {nameof(TryDispatch)}.", nameof(action)),
-    };
-}
+[GossipStore(typeof(Schedule), Name = "bookings", StateVersion = 1)]
+public sealed partial class BookingStore;

@@ -42,7 +42,7 @@ internal static class JsonLines
             number++;
             if (string.IsNullOrWhiteSpace(line)) continue;
             read++;
-            if (store.TryDispatch(Parse(line, path, number)) is not null) dispatched++;
+            if (store.TryDispatch(Parse(line, path, number)) is null) dispatched++;
         }
 
         return (read, dispatched);

@@ -33,7 +33,7 @@ internal static class Server
 
         var app = builder.Build();
         app.UseAntiforgery();
-        app.MapGossip();
+        app.MapGossip().AllowAnonymous();
         app.MapHealthChecks("/health", new() { ResponseWriter = HealthAnswer.WriteAsync });
         app.MapPrometheusScrapingEndpoint(); // at /metrics
         app.MapGet("/", () => new RazorComponentResult<StatusPage>());
@@ -62,7 +62,8 @@ internal static class Server
         services.AddKeyedBookingStore(Caretaker.Name, (_, o) => Keep(o, Caretaker.Name).UseTransport(inside.Connect()));
 
         StoreOptions Keep(StoreOptions options, string name) =>
-            options.UseEd25519(Path.Combine(folder, $"{name}.key")).UseSqlite(Path.Combine(folder, $"{name}.db")) with { PeerName = name };
+            options.UseEd25519(Path.Combine(folder, $"{name}.key")).WithoutOwner()
+                .UseSqlite(Path.Combine(folder, $"{name}.db")) with { PeerName = name };
     }
 
     private static void AddTable(IServiceCollection services, string? postgreSql, string file)

@@ -12,7 +12,7 @@ builder.Services.AddDbContext<Office>(o => o.UseSqlite($"Data Source={folder}/of
 builder.Services.AddRooms<SiteStore, Site>(SiteStore.OpenAsync, o => o.UseEd25519($"{folder}/server.key"))
     .UseSqliteFolder($"{folder}/sites")
     .UseAttachmentFolder($"{folder}/photos")
-    .UsePreset05()
+    .Configure(o => o with { Checkpoints = true, KeepHistory = TimeSpan.FromDays(90) })
     .Authorize((user, site, _) => Task.FromResult(user.AccessTo(site)))
     .ListRooms(async (user, services) => await services.GetRequiredService<Office>().SitesOf(user).ToListAsync())
     .OnConfirmed<FindingAssigned>("assignment-mail", Effects.MailAsync)

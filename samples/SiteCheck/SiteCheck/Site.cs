@@ -39,5 +39,5 @@ public sealed record FindingRow(string Room, Guid Inspection, Guid Id, string Ti
         new(room, finding.Inspection, finding.Id, finding.Title, finding.Notes.ToString(), finding.Severity, finding.Assignee);
 }
 
-[GossipStore(typeof(Site), Name = "site", StateVersion = 2, HasAuthority = true, RequireRights = true, GenericDispatch = true)]
+[GossipStore(typeof(Site), Name = "site", StateVersion = 2, HasAuthority = true, RequireRights = true)]
 public sealed partial class SiteStore;

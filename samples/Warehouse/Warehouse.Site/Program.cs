@@ -10,12 +10,13 @@ var syncTimeout = TimeSpan.FromSeconds(builder.Configuration.GetValue("SyncTimeo
 Directory.CreateDirectory($"{data}/log");
 
 // An update is pending until the archive has it, even if a peer nearby has it.
-builder.Services.AddStockStore((_, o) => (o with { PeerName = site, SyncRequiresArchive = true })
+builder.Services.AddStockStore((_, o) => (o with { PeerName = site })
     .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
     .UseEd25519($"{data}/site.key")         // signs its updates; keep it out of the log's backups
+    .WithoutOwner()                         // no site is above the others, so none may compact or erase
     .UseNatsFrom(builder.Configuration));   // ConnectionStrings:nats, and Nats in appsettings.json
 builder.Services.AddHealthChecks()
-    .AddStoreCheck<StockStore>("alive")
+    .AddStoreCheck<StockStore>("alive", options: new() { RequiresFirstSync = false })
     .AddStoreCheck<StockStore>("synced", options: new() { SyncTimeout = syncTimeout });
 builder.Services.AddScuttlegenInstrumentation();
 builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddPrometheusExporter());

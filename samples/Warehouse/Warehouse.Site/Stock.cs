@@ -48,5 +48,5 @@ internal static class StockRules
         stock with { OnHold = stock.OnHold.Remove(action.Holds) };
 }
 
-[GossipStore(typeof(Stock), Name = "warehouse", OrdersByClock = true, GenericDispatch = true)]
+[GossipStore(typeof(Stock), Name = "warehouse")]
 public sealed partial class StockStore;

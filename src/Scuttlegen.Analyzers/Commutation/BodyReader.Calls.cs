@@ -68,8 +68,6 @@ internal sealed partial class BodyReader
         {
             if (CrdtTypes.IsInLibrary(method.ContainingType) && instance is not null)
                 return Map(subject, value => CrdtJoin(call, method, value, arguments) ?? Fail(value));
-            if (CrdtCalls.IsExtension(method))
-                return Map(subject, value => CrdtJoin(call, method, value, arguments) ?? Fail(value));
             if (Dictionaries.Is(holder?.Type) && CallOnDictionary(call, method, subject, rest, scope) is { } entry)
                 return entry;
             if (Dictionaries.IsSet(holder?.Type) && CallOnSet(call, method, (INamedTypeSymbol)holder!.Type!, subject, rest) is { } set)
@@ -266,8 +264,7 @@ internal sealed partial class BodyReader
         }
 
         Join? nested = null;
-        var firstAfterReceiver = method.IsExtensionMethod ? 1 : 0;
-        for (var i = firstAfterReceiver; i < arguments.Count; i++)
+        for (var i = 0; i < arguments.Count; i++)
         {
             var parameter = method.Parameters[i];
             if (arguments[i] is Value.Function change)

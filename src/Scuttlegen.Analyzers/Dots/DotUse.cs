@@ -11,7 +11,8 @@ internal sealed record DotUse(IMethodSymbol Method, Term[] Arguments, string Sig
 
     public string Advice => IsSequence
         ? "an edit uses one dot for each character, item or mark, so give each action one edit and dispatch the actions as a group"
-        : "give the changes ascending numbers, as in 'Add(element, context, n)', or add several elements with 'AddRange'";
+        : "give the changes ascending numbers, as in 'Add(element, context, ++number)' with 'var number = 0;' before a loop, "
+            + "or add several elements with 'AddRange(elements, context)'";
 
     /// <summary>Whether the call adds many elements, with one dot for each.</summary>
     public bool IsRange { get; init; }

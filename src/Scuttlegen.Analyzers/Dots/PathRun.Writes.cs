@@ -9,12 +9,10 @@ internal sealed partial class PathRun
     /// <summary>The result of a call that writes or enumerates a CRDT; <see langword="null"/> for other calls.</summary>
     private Term? InvokeWrite(IInvocationOperation call, Term self, Term[] arguments, Scope scope)
     {
-        var method = call.TargetMethod;
+        var method = ContextForms.Resolve(call.TargetMethod);
         if (method.Name == "GetEnumerator")
             return self;
         var operands = arguments.Take(arguments.Length - 1);
-        if (CrdtCalls.IsContextWrite(method))
-            return Write(arguments[0], StampedWrite.Of(call, scope.Frame, [.. operands.Skip(1)], Member(arguments.Last(), "Stamp")));
         return StampedWrite.TakesStamp(method) ? Write(self, StampedWrite.Of(call, scope.Frame, [.. operands], arguments.Last())) : null;
     }
 

@@ -13,7 +13,7 @@ namespace Scuttlegen.Analyzers.Dots;
 /// <param name="Stamp">The stamp that orders the write.</param>
 internal sealed record StampedWrite(IInvocationOperation Call, Frame Frame, Term? Key, Term? Value, Term Stamp)
 {
-    public static bool TakesStamp(IMethodSymbol method) => method.Name switch
+    public static bool TakesStamp(IMethodSymbol method) => !ContextForms.Includes(method) && method.Name switch
     {
         "Set" or "Remove" => CrdtTypes.IsLastWriterWins(method.ContainingType),
         "SetValue" => method.ContainingType.Name == "ReplicatedTree" && CrdtTypes.IsInLibrary(method.ContainingType),

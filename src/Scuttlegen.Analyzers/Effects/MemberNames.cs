@@ -13,8 +13,6 @@ internal static class MemberNames
         IMethodSymbol { MethodKind: MethodKind.LocalFunction } local => local.Name,
         IMethodSymbol { MethodKind: MethodKind.UserDefinedOperator } op => $"{op.ContainingType.Name}.operator {OperatorToken(op.Name)}",
         IMethodSymbol { MethodKind: MethodKind.Conversion } conversion => $"{conversion.ContainingType.Name}.operator {conversion.ReturnType.Name}",
-        IMethodSymbol write when State.ContextForms.Includes(write) =>
-            $"{State.ContextForms.Resolve(write).ContainingType.Name}.{write.Name}",
         IMethodSymbol { AssociatedSymbol: { } owner } => Of(owner),
         IFieldSymbol { AssociatedSymbol: IPropertySymbol owner } => Of(owner),
         IMethodSymbol { ExplicitInterfaceImplementations: [var slot, ..] } implementation => $"{implementation.ContainingType.Name}.{slot.Name}",

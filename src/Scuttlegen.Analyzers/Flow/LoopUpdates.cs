@@ -40,7 +40,7 @@ internal sealed class LoopUpdates(FlowTypes types)
                 return IsOperand(binary.LeftOperand, target, binary.OperatorKind) || (binary.OperatorKind != BinaryOperatorKind.Subtract && IsOperand(binary.RightOperand, target, binary.OperatorKind));
             case IInvocationOperation { TargetMethod: { IsStatic: true, Name: "Max" or "Min" } method } call when method.Parameters.Length == 2:
                 return call.Arguments.Any(argument => IsSame(argument.Value, target));
-            case IInvocationOperation call when CrdtCalls.ReceiverOf(call) is { } receiver && IsEntry(call.TargetMethod, receiver.Type):
+            case IInvocationOperation { Instance: { } receiver } call when IsEntry(call.TargetMethod, receiver.Type):
                 return IsUpdateOf(receiver, target);
             // Whatever is taken out of a list, the rest keeps its order.
             case IInvocationOperation { Instance: { } receiver, TargetMethod.Name: "Remove" or "RemoveAll", Arguments: [var removed] }

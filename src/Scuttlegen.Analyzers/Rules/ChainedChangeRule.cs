@@ -10,13 +10,14 @@ namespace Scuttlegen.Analyzers.Rules;
 internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: true)
 {
     private const string Change = "change";
+    private const string OncePerChange = "call 'Update' once for each change, as in 'map.Update(key, first).Value.Update(key, second)'";
 
     private static readonly DiagnosticDescriptor Descriptor = new(
         RuleIds.ChainedChange,
         "Only the last of several chained changes is applied",
         "{0} passes a chain of changes to '{1}' ({2}), which applies only the last one; {3}",
         RuleDescriptor.State,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "With and ORMap.Update merge the delta of the operation that they get. That lacks the operations before it.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.ChainedChange));
@@ -38,14 +39,14 @@ internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: 
         if (!isWith && !IsUpdate(method))
             return;
         var changes = call.Arguments.Where(argument => isWith || argument.Parameter?.Name == Change);
-        if (!changes.SelectMany(static argument => ValuesOf(argument.Value)).Any(IsChain))
+        if (!changes.SelectMany(argument => ValuesOf(argument.Value, frame, reading)).Any(change => IsChain(change, reading)))
             return;
         var canUseExpression = isWith && FindUpdateOfRecord(call, frame) is null;
-        reading.Report(call, frame, method, canUseExpression ? "use a 'with' expression" : "call 'Update' once for each change");
+        reading.Report(call, frame, method, canUseExpression ? "use a 'with' expression" : OncePerChange);
     }
 
     private static bool IsUpdate(IMethodSymbol method) =>
-        method.Name == "Update" && CrdtTypes.IsInLibrary(ContextForms.Resolve(method).ContainingType);
+        method.Name == "Update" && CrdtTypes.IsInLibrary(method.ContainingType);
 
     /// <summary>The <c>Update</c> of a map of records whose change contains the operation, or leads to it.</summary>
     private static IMethodSymbol? FindUpdateOfRecord(IOperation operation, Frame frame)
@@ -70,19 +71,27 @@ internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: 
     }
 
     private static bool IsUpdateOfRecord(IInvocationOperation call) =>
-        IsUpdate(call.TargetMethod) && MapTypes.ValueOf(CrdtCalls.ReceiverOf(call)?.Type) is { } value && CrdtTypes.IsState(value);
+        IsUpdate(call.TargetMethod) && MapTypes.ValueOf(call.Instance?.Type) is { } value && CrdtTypes.IsState(value);
 
-    private static bool IsChain(IOperation change) =>
-        change is IInvocationOperation call && CrdtTypes.IsMutation(call.Type)
-        && CrdtCalls.ReceiverOf(call) is { } receiver
-        && ValuesOf(receiver).Any(static earlier => earlier is IInvocationOperation && CrdtTypes.IsMutation(earlier.Type));
+    /// <summary>Whether a write is made on the result of another one.</summary>
+    private static bool IsChain(Found change, Reading reading) =>
+        change.Value is IInvocationOperation { Instance: { } receiver } call
+        && CrdtTypes.IsMutation(call.Type)
+        && CrdtTypes.IsCrdt(receiver.Type)
+        && ValuesOf(receiver, change.Frame, reading).Exists(static earlier => CrdtTypes.IsMutation(earlier.Value.Type));
 
-    /// <summary>The operations whose results an expression may have, or a lambda may return.</summary>
-    private static List<IOperation> ValuesOf(IOperation expression)
+    /// <summary>The operations whose results an expression may have, or a function may return.</summary>
+    private static List<Found> ValuesOf(IOperation expression, Frame frame, Reading reading)
     {
-        List<IOperation> values = [expression];
+        List<Found> values = [new(expression, frame)];
+        HashSet<IOperation> seen = [expression];
         for (var index = 0; index < values.Count; index++)
-            values.AddRange([.. Behind(values[index]).Except(values)]);
+        {
+            var (value, inner) = values[index];
+            var behind = Behind(value).Select(earlier => new Found(earlier, inner)).Concat(InOtherBodies(value, inner, reading));
+            values.AddRange(behind.Where(found => seen.Add(found.Value)));
+        }
+
         return values;
     }
 
@@ -92,9 +101,32 @@ internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: 
         IPropertyReferenceOperation { Property.Name: "Value", Instance: { } held } when CrdtTypes.IsMutation(held.Type) => [held],
         IConditionalOperation { WhenFalse: { } other } choice => [choice.WhenTrue, other],
         ISwitchExpressionOperation choice => choice.Arms.Select(static arm => arm.Value),
-        ILocalReferenceOperation local => Locals.ValuesOf(local),
-        IDelegateCreationOperation lambda =>
+        ILocalReferenceOperation local => Locals.ValuesOf(local).Where(given => MayRunBefore(given, local)),
+        IParameterReferenceOperation { Parameter: var parameter } => Body.Around(value).WritesOf(parameter)
+            .OfType<ISimpleAssignmentOperation>()
+            .Select(static write => write.Value)
+            .Where(given => MayRunBefore(given, value)),
+        IDelegateCreationOperation function => [function.Target],
+        IAnonymousFunctionOperation lambda =>
             lambda.Descendants().OfType<IReturnOperation>().Select(static end => end.ReturnedValue).OfType<IOperation>(),
+        _ => Callback.FoldIn(value) is { } fold ? [fold.Function.Value] : [],
+    };
+
+    /// <summary>What a helper returns, or what its caller passes.</summary>
+    private static IEnumerable<Found> InOtherBodies(IOperation value, Frame frame, Reading reading) => value switch
+    {
+        IInvocationOperation or IMethodReferenceOperation => reading.CalleesOf(value, frame)
+            .SelectMany(static callee => callee.Body.Returned, static (callee, result) => new Found(result, callee)),
+        IParameterReferenceOperation { Parameter: var parameter }
+            when frame.Declaring(parameter) is { Caller: { } caller } owner && owner.ArgumentFor(parameter) is { } given =>
+            [new(given, caller)],
         _ => [],
     };
+
+    /// <summary>A value that is assigned further down counts only in a loop around both, or in a local function.</summary>
+    private static bool MayRunBefore(IOperation assigned, IOperation use) => assigned.Syntax.Span.End <= use.Syntax.SpanStart
+        || AncestorsOf(assigned).Any(around => around is ILoopOperation && around.Syntax.Contains(use.Syntax))
+        || AncestorsOf(assigned).Any(around => around is ILocalFunctionOperation && !around.Syntax.Contains(use.Syntax));
+
+    private sealed record Found(IOperation Value, Frame Frame);
 }

@@ -17,7 +17,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
         "CRDT is replaced instead of changed",
         "{0} replaces the CRDT '{1}' ({2}) with a value that is not made from it, so changes that others merged into it are lost; use its operations, or Merge",
         RuleDescriptor.State,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "The result of a CRDT's operation includes all earlier changes. An unrelated value does not.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.CrdtReplaced));
@@ -131,7 +131,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
     }
 
     private static bool IsStep(IOperation source, IOperation value) =>
-        value is ILocalReferenceOperation local && source is IInvocationOperation call && CrdtCalls.ReceiverOf(call) is { } receiver
+        value is ILocalReferenceOperation local && source is IInvocationOperation { Instance: { } receiver }
         && receiver.DescendantsAndSelf().Any(each => each is ILocalReferenceOperation other && SymbolEqualityComparer.Default.Equals(other.Local, local.Local));
 
     private static Origin OriginOfSource(IOperation source, Frame frame, ISymbol? member, Reading reading, int depth)
@@ -154,7 +154,7 @@ internal sealed class CrdtReplacedRule() : ReducerRule(Descriptor, needsCrdts: t
                 if (SymbolEqualityComparer.Default.Equals(reference.Member.OriginalDefinition, member.OriginalDefinition))
                     return Origin.Own;
                 return roots == Roots.State && CrdtTypes.IsCrdt(reference.Type) ? Origin.Foreign : Origin.Unknown;
-            case IInvocationOperation call when CrdtCalls.IsOperation(call.TargetMethod) && CrdtCalls.ReceiverOf(call) is { } receiver:
+            case IInvocationOperation { Instance: { } receiver } call when CrdtTypes.IsCrdt(call.TargetMethod.ContainingType):
                 var origin = OriginOf(receiver, frame, member, reading, depth);
                 var merges = call.TargetMethod.Name.StartsWith("Merge", StringComparison.Ordinal);
                 return origin == Origin.Foreign && merges && call.Arguments.Any(argument => OriginOf(argument.Value, frame, member, reading, depth) != Origin.Foreign)

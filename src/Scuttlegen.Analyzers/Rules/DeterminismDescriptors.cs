@@ -10,7 +10,7 @@ internal static class DeterminismDescriptors
         "Reducer reads the clock",
         "{0} reads the clock with '{1}' ({2}), which gives every peer and every replay another time; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "A reducer runs on every peer, and again after every rewind. What it reads from a clock differs each time, so "
             + "states diverge. ReplayContext.Timestamp is the update's time at its origin: the same everywhere.",
@@ -21,7 +21,7 @@ internal static class DeterminismDescriptors
         "Reducer draws a random value",
         "{0} draws a random value with '{1}' ({2}), which another peer or a replay may draw differently; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "A reducer runs on every peer, and again after every rewind; each run would draw something else. A seed does not "
             + "help: the algorithm of System.Random is not frozen. The draws of ReplayContext are: they are seeded by the update, the "
@@ -33,7 +33,7 @@ internal static class DeterminismDescriptors
         "Reducer does I/O",
         "{0} does I/O with '{1}' ({2}), which runs again on every peer and in every replay, with other results; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "A reducer runs on every peer, and again after every rewind. Files, sockets, the console, the environment and other "
             + "processes differ from machine to machine and from run to run, and what is written is written once per replay. Read before "
@@ -45,7 +45,7 @@ internal static class DeterminismDescriptors
         "Reducer depends on the machine's time zone",
         "{0} uses '{1}' ({2}), whose result depends on the machine's time zone; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Peers live in different time zones, and the rules of a zone change with the operating system's updates. A "
             + "conversion to or from local time gives each of them another value.",
@@ -56,7 +56,7 @@ internal static class DeterminismDescriptors
         "Reducer depends on the machine, the process or its settings",
         "{0} uses '{1}' ({2}), whose result depends on the machine or on how the process was started; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Operating system, processor, word size, byte order, runtime version, environment variables, command line and "
             + "switches differ from peer to peer. What a reducer computes from them does too.",
@@ -67,7 +67,7 @@ internal static class DeterminismDescriptors
         "Reducer depends on a culture",
         "{0} uses '{1}' ({2}), whose result depends on the machine's culture; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Formatting, parsing, casing and comparing follow the culture of the thread unless told otherwise, and cultures "
             + "differ from machine to machine and from one release of their data to the next: a negative number, for example, has "
@@ -79,7 +79,7 @@ internal static class DeterminismDescriptors
         "Reducer uses a hash code that varies by process",
         "{0} uses the hash code '{1}' ({2}), which differs in every process; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Hash codes of strings, of HashCode and of object differ in every process by design. They serve hash tables; a "
             + "value or a branch made from one differs from peer to peer.",
@@ -90,7 +90,7 @@ internal static class DeterminismDescriptors
         "Reducer depends on the order of an unordered collection",
         "{0} depends on the order of {1} ({2}), which differs from peer to peer; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "The order in which dictionaries and hash sets enumerate depends on their history: a peer that loaded a snapshot or "
             + "replayed enumerates the same content in another order than one that did not, and the order of some varies with the "
@@ -102,7 +102,7 @@ internal static class DeterminismDescriptors
         "Reducer uses an unstable sort",
         "{0} sorts with '{1}' ({2}), which may order equal elements differently on each peer; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "List<T>.Sort, Array.Sort and MemoryExtensions.Sort are not stable: where two elements compare equal but are not "
             + "the same, which comes first is up to the runtime's algorithm, which changes between versions.",
@@ -113,7 +113,7 @@ internal static class DeterminismDescriptors
         "Reducer uses floating-point math that varies by platform",
         "{0} computes with '{1}' ({2}), whose result differs in its last bits between processors and runtimes; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Addition, subtraction, multiplication, division and square root of floating-point numbers are the same everywhere "
             + "by IEEE 754. Sines, powers, logarithms, estimates and vectorised sums are not: they come from the platform's library or "
@@ -125,7 +125,7 @@ internal static class DeterminismDescriptors
         "Reducer uses threads, tasks, locks or timers",
         "{0} uses threads or tasks with '{1}' ({2}), so its result depends on their timing; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "A reducer runs in one turn of one thread, on every peer and in every replay. Work on other threads ends at another "
             + "time on each of them, and a reducer that waits stalls its store.",
@@ -136,7 +136,7 @@ internal static class DeterminismDescriptors
         "Reducer uses a stack trace or caller information",
         "{0} uses the call stack or a source path with '{1}' ({2}), which depend on how and where the program was built; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Stack traces depend on inlining, on the runtime and on how it was built; caller information holds the path of the "
             + "source file on the machine that built it.",
@@ -148,7 +148,7 @@ internal static class DeterminismDescriptors
         "{0} uses reflection or code made at run time with '{1}' ({2}), which no analysis can follow and which depends on how "
             + "the program was built; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "The order and presence of members that reflection finds depend on the build, on trimming and on the runtime; and "
             + "what is called that way, no analysis can follow.",
@@ -159,7 +159,7 @@ internal static class DeterminismDescriptors
         "Reducer uses unsafe code, native code or uninitialised memory",
         "{0} uses native code or uninitialised memory with '{1}' ({2}), whose result is not defined; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Native code differs from platform to platform; uninitialised or pooled memory holds whatever was there before; "
             + "pointers and layouts depend on the processor.",
@@ -170,7 +170,7 @@ internal static class DeterminismDescriptors
         "Reducer uses thread-local or async-local state",
         "{0} uses state of the current thread or call with '{1}' ({2}), which differs from run to run; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Thread-static fields and AsyncLocal depend on the thread or the caller. A replay has other ones.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.AmbientState));
@@ -180,7 +180,7 @@ internal static class DeterminismDescriptors
         "Reducer uses a regular expression with a timeout",
         "{0} matches a regular expression with a timeout in '{1}' ({2}), which slow machines reach and fast ones do not; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "A match that times out on one peer and not on another makes their states differ. RegexOptions.NonBacktracking "
             + "bounds the time by the length of the input instead.",
@@ -192,7 +192,7 @@ internal static class DeterminismDescriptors
         "{0} uses the serializer '{1}' ({2}), whose output depends on its version, on settings and on the order in which reflection "
             + "finds members; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "What JSON and XML serializers write depends on defaults that can be changed for a whole process, on converters "
             + "that are found by reflection, and on their version.",
@@ -203,7 +203,7 @@ internal static class DeterminismDescriptors
         "Overflow in a reducer depends on a project setting",
         "{0} computes with '{1}' ({2}), where an overflow throws only because this project sets CheckForOverflowUnderflow; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "The same source, built with another setting, throws on one peer and wraps on another. Where the project changes "
             + "the language's default, each arithmetic operation that can overflow says itself what is meant.",

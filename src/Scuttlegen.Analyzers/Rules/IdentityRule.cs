@@ -11,7 +11,7 @@ internal sealed class IdentityRule() : EffectRule(Descriptor, EffectCategory.Ide
         "Reducer depends on object identity or the garbage collector",
         "{0} {1} ({2}), whose result differs from replay to replay; {3}",
         RuleDescriptor.Determinism,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Whether two references are the same object depends on how the state came about: by a replay, from a snapshot, or "
             + "as the result of the reducer before. When objects are collected depends on the machine.",

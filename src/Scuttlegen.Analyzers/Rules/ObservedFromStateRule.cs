@@ -18,7 +18,7 @@ internal sealed class ObservedFromStateRule() : ReducerRule(Descriptor, needsCrd
             + "give the action a member of type '{3}', fill it with '{4}' in 'Dispatch(state => …)', and pass it to '{5}'; "
             + "if the arguments are cleaned or checked on their way to this call, do the same before you observe",
         RuleDescriptor.State,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "A reducer runs at the update's place in the one order, where the state holds more than its author had seen when it dispatched. An operation that takes back what was observed must take that from the action.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.ObservedFromState));
@@ -30,7 +30,7 @@ internal sealed class ObservedFromStateRule() : ReducerRule(Descriptor, needsCrd
         if (operation is not IInvocationOperation call || !CrdtTypes.IsMutation(call.Type))
             return;
         var write = ContextForms.Resolve(call.TargetMethod);
-        if (write.IsStatic || !CrdtTypes.IsInLibrary(write.ContainingType) || CrdtCalls.ReceiverOf(call) is not { } receiver)
+        if (!CrdtTypes.IsInLibrary(write.ContainingType) || call.Instance is not { } receiver)
             return;
 
         // SCUT4021 reports this removal. An observation would not help.

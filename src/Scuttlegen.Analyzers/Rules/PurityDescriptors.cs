@@ -21,7 +21,7 @@ internal static class PurityDescriptors
         "Reducer reads mutable static state",
         "{0} reads static state with '{1}' ({2}), which may have changed by the next replay; {3}",
         RuleDescriptor.Purity,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "What a reducer reads from a static that somebody may write differs from peer to peer and from replay to replay.",
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.StaticRead));
@@ -31,7 +31,7 @@ internal static class PurityDescriptors
         "Reducer puts a mutable object into the state",
         "{0} stores a mutable {1} ({2}), so code that reads the state can change it; {3}",
         RuleDescriptor.Purity,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "A state is shared by checkpoints, subscribers and all later states. A list or array in it can be changed by anyone "
             + "who has it, behind the log's back.",
@@ -42,7 +42,7 @@ internal static class PurityDescriptors
         "Reducer puts a lazily evaluated value into the state",
         "{0} stores an unevaluated {1} ({2}), which runs later, each time it is read; {3}",
         RuleDescriptor.Purity,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "An iterator, a LINQ query or a delegate in the state runs when somebody looks at it: on another thread, at another "
             + "time, perhaps never; and it holds on to everything it captured.",
@@ -54,7 +54,7 @@ internal static class PurityDescriptors
         "{0} recurses over the state or the action with '{1}' ({2}), and deeply nested data can overflow the stack, "
             + "which halts the history; {3}",
         RuleDescriptor.Purity,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "How much stack there is differs from peer to peer. A history that runs out of it halts instead of skipping the "
             + "update, for skipping it would make states diverge.",
@@ -66,7 +66,7 @@ internal static class PurityDescriptors
         "{0} runs too much code to follow all its objects, so changes of its arguments or of statics, and undefined orders, may go "
             + "unreported; {3}",
         RuleDescriptor.Purity,
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "The analysis of an entry point has a budget of steps. Past it, a quicker analysis still finds clocks, random values "
             + "and other calls, but follows objects through fewer members.",

@@ -21,7 +21,7 @@ internal sealed class StaticWriteRule() : EffectRule(Descriptor, EffectCategory.
         helpLinkUri: RuleDescriptor.HelpLink(RuleIds.StaticWritten));
 
     private static readonly DiagnosticDescriptor Uncertain =
-        Variant(Descriptor, static _ => "{0} may write " + Written, DiagnosticSeverity.Warning);
+        Variant(Descriptor, static _ => "{0} may write " + Written, DiagnosticSeverity.Error);
 
     /// <summary>An error stops the build, so only a certain write is one.</summary>
     private protected override DiagnosticDescriptor DescriptorOf(Trace trace) =>

@@ -38,6 +38,7 @@ internal sealed record Observation(IMethodSymbol Observe, IMethodSymbol Apply)
         return new(observe, apply);
     }
 
-    private static IEnumerable<IMethodSymbol> MethodsOf(INamedTypeSymbol type, string name) =>
-        type.GetMembers(name).OfType<IMethodSymbol>().Where(static method => method.DeclaredAccessibility == Accessibility.Public);
+    private static IEnumerable<IMethodSymbol> MethodsOf(INamedTypeSymbol type, string name) => type.GetMembers(name)
+        .OfType<IMethodSymbol>()
+        .Where(static method => method.DeclaredAccessibility == Accessibility.Public && !ContextForms.Includes(method));
 }

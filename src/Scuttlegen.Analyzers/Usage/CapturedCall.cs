@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Scuttlegen.Analyzers.Entries;
 using Scuttlegen.Analyzers.State;
 using static Microsoft.CodeAnalysis.CSharp.SyntaxFactory;
 
@@ -16,6 +17,14 @@ namespace Scuttlegen.Analyzers.Usage;
 /// <param name="Model">The model of its file.</param>
 internal sealed record CapturedCall(SimpleNameSyntax Name, ISymbol Member, SemanticModel Model)
 {
+    private const string Imported = "Scuttlegen.Extensions";
+
+    private static readonly HashSet<string> StoreShorthands =
+    [
+        "Dispatch", "DispatchAsync", "CanDispatch", "TryDispatch", "TryDispatchAsync", "Save", "SaveAsync", "SaveIfUnchanged",
+        "SaveIfUnchangedAsync", "Join", "SubscribeToUpdates", "WatchAsync", "Sync", "ConfirmedState", "Presence", "Attachments",
+    ];
+
     /// <summary>The name for a static call. That of an extension property is the name of its getter.</summary>
     public SimpleNameSyntax StaticName => Member is IPropertySymbol ? IdentifierName("get_" + Member.Name) : Name.WithoutTrivia();
 
@@ -36,7 +45,7 @@ internal sealed record CapturedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         if (member is not (IMethodSymbol or IPropertySymbol))
             return null;
         var canHide = IsExtension(member)
-            ? member.IsIn(ContextForms.Namespace) && !IsImportedInFile(name, member, model, cancellation)
+            ? member.IsIn(Imported) && !IsImportedInFile(name, member, model, cancellation)
             : !member.IsStatic && Namespaces.IsOfToolkit(member);
         return canHide ? new(name, member, model) : null;
     }
@@ -84,7 +93,7 @@ internal sealed record CapturedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         .SelectMany(static scope => scope.ChildNodes().OfType<UsingDirectiveSyntax>())
         .Where(static import => import.Alias is null && import.GlobalKeyword.IsKind(SyntaxKind.None))
         .Select(import => model.GetSymbolInfo(import.NamespaceOrType, cancellation).Symbol?.ToDisplayString())
-        .Any(imported => imported == ContextForms.Namespace || imported == ClassOf(member).ToDisplayString());
+        .Any(imported => imported == Imported || imported == ClassOf(member).ToDisplayString());
 
     private static DefaultExpressionSyntax Placeholder(ITypeSymbol type) => DefaultExpression(FullName(type));
 
@@ -97,18 +106,24 @@ internal sealed record CapturedCall(SimpleNameSyntax Name, ISymbol Member, Seman
         ? parameter.ConstraintTypes.Any(Namespaces.IsOfToolkit)
         : type.WithBases().Any(Namespaces.IsOfToolkit);
 
-    /// <summary>The members that applications write themselves for CRDTs: writes with the context, and the helpers of maps.</summary>
-    private static bool IsShorthand(ISymbol member) => CrdtTypes.IsInLibrary(member.ContainingType) && member switch
+    /// <summary>The members that applications write themselves: writes with the context, and the helpers of maps and stores.</summary>
+    private static bool IsShorthand(ISymbol member) => member switch
     {
-        IMethodSymbol method when method.Parameters.Any(ContextForms.IsContext) => true,
+        IMethodSymbol method when method.Parameters.Any(ContextForms.IsContext) => CrdtTypes.IsInLibrary(member.ContainingType),
         { Name: "Keys" or "Values" or "GetValueOrDefault" or "Update" } =>
-            member.ContainingType.Name.EndsWith("Map", StringComparison.Ordinal),
+            CrdtTypes.IsInLibrary(member.ContainingType) && member.ContainingType.Name.EndsWith("Map", StringComparison.Ordinal),
+        { ContainingType.Name: "Store" or "IGossipStore" or "SimulatedNetwork" } => StoreShorthands.Contains(member.Name),
         _ => false,
     };
 
+    /// <summary>Whether our generator has written the extension, in this project or in another one.</summary>
+    private static bool IsGenerated(ISymbol extension) => GeneratedCalls.IsGenerated(extension)
+        || extension.GetAttributes().Concat(ClassOf(extension).GetAttributes()).Any(static mark =>
+            mark is { AttributeClass.Name: "GeneratedCodeAttribute", ConstructorArguments: [{ Value: "Scuttlegen.Generators" }, _] });
+
     private bool IsForeign(ISymbol extension)
     {
-        if (extension.IsIn(ContextForms.Namespace))
+        if (extension.IsIn(Imported) || IsGenerated(extension))
             return false;
         var isOfToolkitOrPlatform = Namespaces.IsOfToolkit(extension) || IsOfPlatform(extension);
         return !IsInstanceMember || !isOfToolkitOrPlatform;

@@ -21,9 +21,9 @@ internal static class Endpoints
         return IsControllerAction(member);
     }
 
-    public static bool AreMappedBy(IMethodSymbol method) => method.ContainingType.Name == "EndpointRouteBuilderExtensions";
+    private static bool AreMappedBy(IMethodSymbol method) => method.ContainingType.Name == "EndpointRouteBuilderExtensions";
 
-    public static bool IsControllerAction(ISymbol member) =>
+    private static bool IsControllerAction(ISymbol member) =>
         member.GetAttributes().Any(static data => data.AttributeClass?.BaseType?.Name == "HttpMethodAttribute");
 
     private static bool IsPassedAsHandler(IOperation function)

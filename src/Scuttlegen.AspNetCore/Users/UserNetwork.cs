@@ -20,6 +20,8 @@ internal sealed class UserNetwork
 
     private sealed class Transport(UserNetwork network, bool isCentre) : ITransport
     {
+        bool ITransport.IsInProcess => true;
+
         public ValueTask<ITransportLink> JoinAsync(
             StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken = default)
         {

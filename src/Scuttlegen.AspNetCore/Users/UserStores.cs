@@ -53,16 +53,23 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
     /// it was configured without <see cref="UserStoreExtensions.UseUserStores"/>.
     /// </exception>
     /// <exception cref="ObjectDisposedException">The application is stopping.</exception>
-    public async Task<UserStoreLease<TStore>> OpenAsync(
-        string userId, IProgress<double>? progress = null, CancellationToken cancellationToken = default)
+    public Task<UserStoreLease<TStore>> OpenAsync(
+        string userId, IProgress<double>? progress = null, CancellationToken cancellationToken = default) =>
+        OpenAsync(userId, issuer: null, progress, cancellationToken);
+
+    internal async Task<UserStoreLease<TStore>> OpenAsync(
+        string userId, string? issuer, IProgress<double>? progress, CancellationToken cancellationToken)
     {
         ArgumentException.ThrowIfNullOrEmpty(userId);
         var user = new StoreUser(userId);
         var opened = Take(user);
         try
         {
-            await opened.Predecessor.WaitAsync(cancellationToken).ConfigureAwait(false);
+            // If the user's previous store has lost updates, it has logged that.
+            await opened.Predecessor.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            cancellationToken.ThrowIfCancellationRequested();
             var store = await opened.Opener.OpenAsync(progress, cancellationToken).ConfigureAwait(false);
+            if (issuer is not null) await opened.Issuer.RequireAsync(issuer, cancellationToken).ConfigureAwait(false);
             return new UserStoreLease<TStore>(user, store, () => GiveBack(user, opened));
         }
         catch
@@ -93,7 +100,8 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
             if (!_opened.TryGetValue(user, out var opened))
             {
                 if (_opened.Count >= _options.MaxOpen) CloseLongestUnused();
-                opened = new Opened(Register(user), _closing.GetValueOrDefault(user, Task.CompletedTask));
+                var issuer = new IssuerRecord();
+                opened = new Opened(Register(user, issuer), _closing.GetValueOrDefault(user, Task.CompletedTask)) { Issuer = issuer };
                 _opened.Add(user, opened);
             }
 
@@ -147,7 +155,7 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
         {
             try
             {
-                await opened.Predecessor.ConfigureAwait(false);
+                await opened.Predecessor.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 await opened.Services.DisposeAsync().ConfigureAwait(false);
             }
             finally
@@ -162,7 +170,7 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
     }
 
     /// <summary>Registers a user's store in a container of its own, which opens and closes it.</summary>
-    private ServiceProvider Register(StoreUser user)
+    private ServiceProvider Register(StoreUser user, IssuerRecord issuer)
     {
         var application = _application ?? throw new InvalidOperationException(
             $"The application's '{typeof(TStore).Name}' is not connected with the users' stores. "
@@ -180,8 +188,9 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
             KeepsHistory = false,
             OpeningProgress = null,
         };
+        options = options.UseTransport(_ => _network.Connect(isCentre: false));
         return new ServiceCollection()
-            .AddGossipStore(null, (_, _) => _configure(user, options.UseTransport(_ => _network.Connect(isCentre: false))), _open)
+            .AddGossipStore(null, (_, _) => issuer.KeepIn(_configure(user, options)), _open)
             .BuildServiceProvider();
     }
 
@@ -212,6 +221,8 @@ public sealed class UserStores<TStore> : IHostedService, IAsyncDisposable
     private sealed class Opened(ServiceProvider services, Task predecessor)
     {
         private ITimer? _waiting;
+
+        public required IssuerRecord Issuer { get; init; }
 
         public ServiceProvider Services => services;
 

@@ -36,10 +36,12 @@ internal sealed class VisitorStore<TStore> : IStoreOpener<TStore>, IDisposable
         while (true)
         {
             var visitors = Volatile.Read(ref _visitors);
-            var userId = await IdentifyAsync(_visitor.GetAuthenticationStateAsync(), visitors).ConfigureAwait(false);
+            var state = _visitor.GetAuthenticationStateAsync();
+            var userId = await IdentifyAsync(state, visitors).ConfigureAwait(false);
             if (visitors != Volatile.Read(ref _visitors)) continue;
             if (userId is null) throw new NotSignedInException($"Only users who are signed in have a '{typeof(TStore).Name}'.");
-            var lease = await _stores.OpenAsync(userId, progress, cancellationToken).ConfigureAwait(false);
+            var issuer = _options.FindIssuer((await state.ConfigureAwait(false)).User);
+            var lease = await _stores.OpenAsync(userId, issuer, progress, cancellationToken).ConfigureAwait(false);
             if (TryKeep(lease, visitors)) return lease.Store;
         }
     }

@@ -11,7 +11,7 @@ namespace Scuttlegen.Browser;
 /// <param name="movedFrom">The database whose content moves in, if any.</param>
 /// <param name="logger">Is told if the browser may evict the database.</param>
 internal sealed class IndexedDbStorage(string database, string name, string? movedFrom, ILogger logger)
-    : IFeedStorage, ICutStorage, ISavedStates, IKeyValueStorage, ISharedStorage, IErasableStorage
+    : IFeedStorage, ISavedStates, ISharedStorage
 {
     // A database may hold a thousand rooms, and one warning is enough.
     private static readonly HashSet<string> AskedToPersist = [];

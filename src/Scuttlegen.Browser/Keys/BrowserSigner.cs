@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Scuttlegen.Encryption;
 using Scuttlegen.People;
 
 namespace Scuttlegen.Browser;
@@ -7,7 +6,7 @@ namespace Scuttlegen.Browser;
 /// <summary>
 /// Ed25519 of libsodium. The package contains one fixed build of it, which accepts exactly the signatures that other peers accept.
 /// </summary>
-internal sealed class BrowserSigner(BrowserKey key, bool ownsKey = false) : IRenewableSigner, IAsyncHasher
+internal sealed class BrowserSigner(BrowserKey key, bool ownsKey = false) : IRenewableSigner
 {
     private const int Size = 64;
 
@@ -25,7 +24,7 @@ internal sealed class BrowserSigner(BrowserKey key, bool ownsKey = false) : IRen
         return Sodium.Verify(signature, message, publicKey);
     }
 
-    public async Task<byte[]> Sha256Async(byte[] bytes) =>
+    public Func<byte[], Task<byte[]>> Sha256 => static async bytes =>
         await Sodium.Sha256Async(bytes).ConfigureAwait(false) is { } hash ? Convert.FromBase64String(hash) : SHA256.HashData(bytes);
 
     public ISigner Renew(ReadOnlySpan<byte> salt) => new BrowserSigner(key.Renew(salt), ownsKey: true);

@@ -108,9 +108,7 @@ class Connection {
     await Promise.race([gathered, later(patience), this.closed]);
     if (this.isClosed) return;
     const { type, sdp } = this.peer.localDescription;
-
-    // Pages of 0.9.0 send their late candidates only to a page that says 'trickles'.
-    this.say({ type, sdp, trickles: true });
+    this.say({ type, sdp });
     this.#unsent = [];
   }
 

@@ -21,7 +21,7 @@ internal static class ContextCall
             || ContextForms.FindFor(call) is not { } form)
             return null;
 
-        var place = form.Parameters.First(ContextForms.IsContext).Ordinal - 1;
+        var place = form.Parameters.First(ContextForms.IsContext).Ordinal;
         var ids = call.TargetMethod.Parameters.Where(IsId).Select(static parameter => parameter.Ordinal).ToList();
         if (ids is [var only] && only == place)
             return NodeEdit.Of(argument, old => Replace(old, context));

@@ -22,8 +22,7 @@ internal sealed record CrdtWriteCall(
         if (operation is not IInvocationOperation { Syntax: InvocationExpressionSyntax syntax } call || !CrdtTypes.IsMutation(call.Type))
             return null;
         var method = ContextForms.Resolve(call.TargetMethod);
-        if (method.IsStatic || !CrdtTypes.IsInLibrary(method.ContainingType)
-            || CrdtCalls.ReceiverOf(call)?.Syntax is not ExpressionSyntax receiver)
+        if (!CrdtTypes.IsInLibrary(method.ContainingType) || call.Instance?.Syntax is not ExpressionSyntax receiver)
             return null;
         var dot = ContextForms.ArgumentOf(call, "dot");
         if (dot is not (null or IInvocationOperation { TargetMethod: { Name: "From", ContainingType.Name: "Dot" } }))

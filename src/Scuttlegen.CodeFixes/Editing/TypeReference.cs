@@ -19,10 +19,6 @@ internal readonly record struct TypeReference(string Name, string? Using)
         return new(isKnown ? name : $"global::{space}.{name}", null);
     }
 
-    /// <summary>The class of the writes that take a context. Calls need only its namespace.</summary>
-    public static TypeReference CrdtExtensions(int position, SemanticModel model) =>
-        At(position, Analyzers.State.ContextForms.Namespace, Analyzers.State.ContextForms.Class, model);
-
     public static TypeReference CultureInfo(int position, SemanticModel model) => At(position, "System.Globalization", "CultureInfo", model);
 
     public static TypeReference StringComparison(int position, SemanticModel model) => At(position, "System", "StringComparison", model);

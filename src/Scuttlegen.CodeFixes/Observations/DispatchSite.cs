@@ -13,9 +13,6 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
 {
     private static readonly string[] StateNames = ["state", "current", "latest", "seen"];
 
-    /// <summary>Whether the dispatcher is a simulated network, which takes a lambda through an extension method.</summary>
-    public bool IsSimulated { get; private init; }
-
     /// <summary>Whether the call answers a reducer's exception with a refusal, so that its caller expects none.</summary>
     public bool ReturnsRefusal { get; private init; }
 
@@ -31,15 +28,18 @@ internal sealed record DispatchSite(string State, ITypeSymbol StateType, bool Ne
             return new(call.Arguments[0].Value.Syntax.ToString(), call.TargetMethod.Parameters[0].Type, CallsHandler: true);
 
         var store = call.Instance ?? call.Arguments.First(static argument => argument.Parameter!.Ordinal == 0).Value;
+
+        // The generated methods extend an interface of the store.
+        if (store is IConversionOperation { IsImplicit: true } receiver)
+            store = receiver.Operand;
         if (StateOf(store.Type) is not { } root || call.Arguments.Count(static argument => IsAction(argument.Value)) > 1)
             return null;
 
         // These take no lambda.
-        if (call.TargetMethod.Name is "CanDispatch" or "TryDispatchAsync")
+        if (call.TargetMethod.Name is "CanDispatch" or "TryDispatch" or "TryDispatchAsync")
             return CurrentStateOf(store) is { } current ? new(current, root) { ReturnsRefusal = true } : null;
         var free = StateNames.FirstOrDefault(name => creation.SemanticModel!.LookupSymbols(creation.Syntax.SpanStart, name: name).IsEmpty);
-        var isSimulated = store.Type!.Name == "SimulatedNetwork";
-        return IsDispatch(call) && free is not null ? new(free, root, NeedsLambda: true) { IsSimulated = isSimulated } : null;
+        return IsDispatch(call) && free is not null ? new(free, root, NeedsLambda: true) : null;
     }
 
     /// <summary>The code for the state that a reducer takes: the whole state, or its only slice of that type.</summary>

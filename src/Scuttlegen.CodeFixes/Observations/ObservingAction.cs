@@ -43,13 +43,13 @@ internal sealed class ObservingAction
     /// <summary>Returns <see langword="null"/> if some place that makes the action cannot be changed.</summary>
     public List<NodeEdit>? InPlace() => Combine(
         NodeEdit.Of(_uses.Declaration, _ => Declare(_uses.Declaration, _uses.Action.Name)),
-        _uses.Handlers.Select(handler => Importing(handler, new NodeEdit(handler.Method, _ => Rewrite(handler, _uses.Action.Name)))),
+        _uses.Handlers.Select(handler => new NodeEdit(handler.Method, _ => Rewrite(handler, _uses.Action.Name))),
         _uses.Creations.Select(creation => Create(creation, _uses.Action.Name)));
 
     /// <summary>Guards and hooks are copied too, or else the new action would pass them by. Tests of the old reducer stay.</summary>
     public List<NodeEdit>? AsNewAction() => _uses.HasOtherUses ? null : Combine(
         Beside(_uses.Declaration, _uses.Declaration, Declare(WithNewKind(), NewName)),
-        _uses.Handlers.Select(handler => Importing(handler, KeepForOldLogs(handler))),
+        _uses.Handlers.Select(KeepForOldLogs),
         _uses.Creations.Where(static creation => DispatchSite.Of(creation) is not { CallsHandler: true })
             .Select(creation => Create(creation, NewName)));
 
@@ -146,11 +146,6 @@ internal sealed class ObservingAction
     private static ExpressionSyntax ReceiverOf(SyntaxNode call) =>
         ((InvocationExpressionSyntax)call).Expression is MemberAccessExpressionSyntax access ? access.Expression : IdentifierName("");
 
-    private NodeEdit Importing((MethodDeclarationSyntax Method, SemanticModel Model) handler, NodeEdit edit) =>
-        WritesOf(handler.Method).Any(static write => write.NeedsContext)
-            ? edit.With(TypeReference.CrdtExtensions(handler.Method.SpanStart, handler.Model))
-            : edit;
-
     private IEnumerable<ObservedWrite> WritesOf(MethodDeclarationSyntax method) =>
         _writes.Where(write => method.Contains(write.Write.Syntax));
 
@@ -171,7 +166,6 @@ internal sealed class ObservingAction
             return null;
         var created = $"new {QualifierAt(creation.Syntax, creation.SemanticModel!)}{action}({arguments})";
         var code = site.NeedsLambda ? $"{site.State} => {created}" : created;
-        var edit = new NodeEdit(creation.Syntax, current => ParseExpression(code).WithTriviaFrom(current));
-        return site.IsSimulated ? edit.With(TypeReference.CrdtExtensions(creation.Syntax.SpanStart, creation.SemanticModel!)) : edit;
+        return new NodeEdit(creation.Syntax, current => ParseExpression(code).WithTriviaFrom(current));
     }
 }

@@ -34,9 +34,8 @@ public sealed class StableMathFix() : SinkFix(RuleIds.RuntimeVersion)
             return (sink.Parent is MemberAccessExpressionSyntax ? ParenthesizedExpression(cast) : cast).WithTriviaFrom(old);
         });
 
-        // A peer in a browser or on a later .NET has had other results, and would replay its log differently.
-        yield return new Offer(
-            "Use StableMath, which keeps the result of .NET 10", "Scuttlegen.StableMath", FixKind.NeedsChoice, [edit.With(type)]);
+        // Only the author knows which runtime has written the logs.
+        yield return new Offer($"Use StableMath {ReplayNote.OfRuntime}", "Scuttlegen.StableMath", FixKind.NeedsChoice, [edit.With(type)]);
     }
 
     private static bool NeedsConstant(SyntaxNode node) =>

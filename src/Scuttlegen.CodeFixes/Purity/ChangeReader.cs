@@ -146,7 +146,7 @@ internal sealed class ChangeReader(CopyScope scope, ExpressionSyntax node)
         if (CrdtTypes.IsMutation(result))
             return true;
         var isImmutable = KnownCollections.IsImmutable(type) || Sharing.IsScalar(type) || CrdtTypes.IsInLibrary(type);
-        return (isImmutable || CrdtCalls.IsExtension(call.TargetMethod))
+        return isImmutable
             && Sharing.Same(type, result)
             && call.Arguments.All(static argument => argument.Parameter?.RefKind is not (RefKind.Out or RefKind.Ref));
     }

@@ -70,7 +70,7 @@ internal static class NewStore
         var line = Layout.NewLineOf(parent);
         var indented = $"{line}{Layout.IndentationOf(neighbour)}";
         var store = SyntaxFactory.ParseMemberDeclaration(
-            $"{indented}[{AttributeMark.Short(attribute.Name)}(typeof({stateName}), GenericDispatch = true)]"
+            $"{indented}[{AttributeMark.Short(attribute.Name)}(typeof({stateName}))]"
             + $"{indented}{Visibility.For(state)} sealed partial class {NameFor(state)};{line}")!;
         return new NodeEdit(parent, _ => parent.InsertNodesAfter(neighbour, [store])).With(attribute);
     }

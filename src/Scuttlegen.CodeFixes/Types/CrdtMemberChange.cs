@@ -169,9 +169,6 @@ internal sealed class CrdtMemberChange(
         if (context is null)
             return false;
 
-        var extensions = choice.Name is CrdtChoice.Register or CrdtChoice.Map or CrdtChoice.GrowingSet
-            ? TypeReference.At(value.SpanStart, "Scuttlegen.Crdt", "ContextWriteExtensions", model)
-            : TypeReference.CrdtExtensions(value.SpanStart, model);
         var write = new CrdtWrite(choice, $"{before}.{assignment.Left}", context);
         if (write.Translate(value) is null)
             return false;
@@ -179,7 +176,7 @@ internal sealed class CrdtMemberChange(
         // In 'state.Count + 1', the member becomes the receiver of the operation.
         if (choice.Name != CrdtChoice.Register)
             _reads.RemoveAll(read => read.SpanStart == value.SpanStart && value.Contains(read));
-        Rewrite(value, write.Translate, extensions);
+        Rewrite(value, write.Translate);
         return true;
     }
 

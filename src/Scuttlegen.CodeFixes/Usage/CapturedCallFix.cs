@@ -28,7 +28,7 @@ public sealed class CapturedCallFix() : SinkFix(RuleIds.CapturedCall)
         foreach (var rival in call.FindRivals(cancellation))
             yield return OfferOf(rival, "");
         if (!call.IsInstanceMember)
-            yield return OfferOf(call.Member, ", as now");
+            yield return OfferOf(call.Member, " (changes old logs, if your method has written them)");
 
         // Only a person knows with which of the methods the stored updates were meant to replay.
         Offer OfferOf(ISymbol member, string remark)

@@ -30,7 +30,7 @@ namespace Scuttlegen.Crdt;
 /// <para>
 /// <b>In reducers,</b> a decrement that was allowed at dispatch is allowed in every replay. The reason: only a source itself can reduce its
 /// rights, and all updates that the author had seen come earlier in the total order. A decrement without enough rights throws, and its
-/// whole update becomes a no-op on every peer. Check <see cref="RightsOf"/> before you dispatch.
+/// whole update becomes a no-op on every peer. Check <c>RightsOf</c> before you dispatch.
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for s sources: increment, decrement, transfer and reading rights take O(log s).
@@ -87,7 +87,7 @@ public sealed partial class BoundedCounter : IDeltaCrdt<BoundedCounter, BoundedC
     /// <summary>Decrements the counter, and spends the same amount of the source's rights.</summary>
     /// <param name="source">The writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="by">The amount. Zero changes nothing.</param>
-    /// <exception cref="InsufficientRightsException">The source has too few rights (<see cref="RightsOf"/>).</exception>
+    /// <exception cref="InsufficientRightsException">The source has too few rights (<c>RightsOf</c>).</exception>
     /// <exception cref="CounterOverflowException">The sum of the source's decrements would exceed <see cref="ulong.MaxValue"/>.</exception>
     public Mutation<BoundedCounter, BoundedCounter> Decrement(Source source, ulong by = 1)
     {
@@ -99,7 +99,7 @@ public sealed partial class BoundedCounter : IDeltaCrdt<BoundedCounter, BoundedC
     /// <param name="from">The giver: the writer's own source. In a reducer, use the overload that takes the context.</param>
     /// <param name="to">The receiver. A transfer to the giver itself changes nothing, but still needs the rights.</param>
     /// <param name="rights">The amount. Zero changes nothing.</param>
-    /// <exception cref="InsufficientRightsException">The giver has too few rights (<see cref="RightsOf"/>).</exception>
+    /// <exception cref="InsufficientRightsException">The giver has too few rights (<c>RightsOf</c>).</exception>
     /// <exception cref="CounterOverflowException">
     /// The sum of all transfers from the giver to the receiver would exceed <see cref="ulong.MaxValue"/>.
     /// </exception>

@@ -1,21 +1,22 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Scuttlegen.Crdt.Json;
 
 namespace Scuttlegen.Crdt;
 
-[JsonConverter(typeof(CrdtJsonConverter<GCounter>))]
+[JsonConverter(typeof(DefaultCrdtJsonConverter<GCounter>))]
 public sealed partial class GCounter : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.Write(writer, Value, options);
 }
 
-[JsonConverter(typeof(CrdtJsonConverter<PNCounter>))]
+[JsonConverter(typeof(DefaultCrdtJsonConverter<PNCounter>))]
 public sealed partial class PNCounter : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.Write(writer, Value, options);
 }
 
-[JsonConverter(typeof(CrdtJsonConverter<ResettableCounter>))]
+[JsonConverter(typeof(DefaultCrdtJsonConverter<ResettableCounter>))]
 public sealed partial class ResettableCounter : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.Write(writer, Value, options);
@@ -27,7 +28,7 @@ public sealed partial class ResettableCounter : IJsonReadable
     }
 }
 
-[JsonConverter(typeof(CrdtJsonConverter<BoundedCounter>))]
+[JsonConverter(typeof(DefaultCrdtJsonConverter<BoundedCounter>))]
 public sealed partial class BoundedCounter : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.Write(writer, Value, options);

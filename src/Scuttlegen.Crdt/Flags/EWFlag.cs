@@ -26,7 +26,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>
 /// <b>Order of dots:</b> a source must use its dots in ascending order, and the flag must have seen all earlier dots of that source. This
-/// always holds in a reducer and on the source's own replica. See <see cref="ORSet{T}.Add"/>.
+/// always holds in a reducer and on the source's own replica. See <c>ORSet.Add</c>.
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for s sources: a change takes O(log s), and as much for each observed dot. A merge takes

@@ -1,21 +1,22 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Scuttlegen.Crdt.Json;
 
 namespace Scuttlegen.Crdt;
 
-[JsonConverter(typeof(CrdtJsonConverter<OneWayFlag>))]
+[JsonConverter(typeof(DefaultCrdtJsonConverter<OneWayFlag>))]
 public sealed partial class OneWayFlag : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => writer.WriteBooleanValue(IsEnabled);
 }
 
-[JsonConverter(typeof(CrdtJsonConverter<EWFlag>))]
+[JsonConverter(typeof(DefaultCrdtJsonConverter<EWFlag>))]
 public sealed partial class EWFlag : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => writer.WriteBooleanValue(IsEnabled);
 }
 
-[JsonConverter(typeof(CrdtJsonConverter<DWFlag>))]
+[JsonConverter(typeof(DefaultCrdtJsonConverter<DWFlag>))]
 public sealed partial class DWFlag : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => writer.WriteBooleanValue(IsEnabled);

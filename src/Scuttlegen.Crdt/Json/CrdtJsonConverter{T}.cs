@@ -71,6 +71,8 @@ public sealed class CrdtJsonConverter<T> : JsonConverter<T>
         writer.WriteStartObject();
         if (value is IJsonReadable readable)
         {
+            // The bytes hold the inner CRDTs anyway, so these need no converter of their own.
+            using var scope = new CrdtJsonScope(CrdtJsonForm.Whole);
             writer.WritePropertyName("value"u8);
             readable.WriteJsonValue(writer, options);
         }

@@ -5,8 +5,8 @@ using System.Text.Json.Serialization;
 namespace Scuttlegen.Crdt.Json;
 
 /// <summary>
-/// Writes only the values of CRDTs, such as <c>["milk"]</c> for a set. Add it to the options or the JSON context of responses. Without
-/// it, JSON also has each CRDT's bytes, which reveal removed elements and members with <c>[JsonIgnore]</c>.
+/// Writes only the values of CRDTs, such as <c>["milk"]</c> for a set. Add it to the options or the JSON context. The responses of ASP.NET
+/// Core and the NATS bridge do not need it. Unlike them, it also writes only the values of edits and removals.
 /// </summary>
 /// <remarks>
 /// A value cannot be read back, so do not store this JSON. Reading still needs the full form of <see cref="CrdtJsonConverter{T}"/>.
@@ -28,11 +28,8 @@ public sealed class CrdtValueJsonConverter : JsonConverter<IJsonReadable>
 
     /// <inheritdoc/>
     /// <exception cref="JsonException">The JSON is not the full form.</exception>
-    public override IJsonReadable? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
-    {
-        var type = ForReading.GetValue(options, WithoutThisConverter).GetTypeInfo(typeToConvert);
-        return (IJsonReadable?)JsonSerializer.Deserialize(ref reader, type);
-    }
+    public override IJsonReadable? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+        ReadWhole(ref reader, typeToConvert, options);
 
     /// <inheritdoc/>
     public override void Write(Utf8JsonWriter writer, IJsonReadable value, JsonSerializerOptions options)
@@ -41,6 +38,9 @@ public sealed class CrdtValueJsonConverter : JsonConverter<IJsonReadable>
         if (options is not null && !IsIn(options)) options = ForInnerValues.GetValue(options, WithThisConverter);
         value.WriteJsonValue(writer, options!);
     }
+
+    internal static IJsonReadable? ReadWhole(ref Utf8JsonReader reader, Type type, JsonSerializerOptions options) =>
+        (IJsonReadable?)JsonSerializer.Deserialize(ref reader, ForReading.GetValue(options, WithoutValueConverters).GetTypeInfo(type));
 
     /// <summary>Writes only the value if the options have this converter, even if another one has come first.</summary>
     /// <returns>Whether the options have it.</returns>
@@ -68,10 +68,10 @@ public sealed class CrdtValueJsonConverter : JsonConverter<IJsonReadable>
         return copy;
     }
 
-    private static JsonSerializerOptions WithoutThisConverter(JsonSerializerOptions options)
+    private static JsonSerializerOptions WithoutValueConverters(JsonSerializerOptions options)
     {
         var copy = new JsonSerializerOptions(options);
-        foreach (var converter in options.Converters.OfType<CrdtValueJsonConverter>()) copy.Converters.Remove(converter);
+        foreach (var converter in options.Converters.OfType<JsonConverter<IJsonReadable>>()) copy.Converters.Remove(converter);
         copy.MakeReadOnly();
         return copy;
     }

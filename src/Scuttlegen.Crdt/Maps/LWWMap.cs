@@ -21,7 +21,7 @@ namespace Scuttlegen.Crdt;
 /// previous one. A write with a stamp far in the future wins like any other. Outside a store, use a <see cref="LogicalClock"/> to hold it
 /// back.
 /// </para>
-/// <para><b>Deltas</b> of <see cref="Set"/> and <see cref="Remove"/> are maps with only the changed key.</para>
+/// <para><b>Deltas</b> of <c>Set</c> and <c>Remove</c> are maps with only the changed key.</para>
 /// <para>
 /// <b>No observation is needed.</b> A write or removal wins over every earlier write, even one that its author had not seen. If an unseen
 /// write must survive a removal, use an <see cref="ORMap{TKey, TValue}"/> of <see cref="MVRegister{T}"/>s.
@@ -55,6 +55,12 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
 
     /// <summary>The map that was never written.</summary>
     public static LWWMap<TKey, TValue> Empty { get; } = new(default, default);
+
+    /// <summary>The keys, in the map's order.</summary>
+    public IReadOnlyCollection<TKey> Keys => MapParts.KeysOf(this);
+
+    /// <summary>The values, in the order of their keys.</summary>
+    public IReadOnlyCollection<TValue> Values => MapParts.ValuesOf(this);
 
     /// <summary>How many keys have a value.</summary>
     public int Count
@@ -112,12 +118,20 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
         return isFound;
     }
 
+    /// <summary>The value of a key, or the default of its type if the map lacks the key.</summary>
+    /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
+    public TValue? GetValueOrDefault(TKey key) => TryGetValue(key, out var value) ? value : default;
+
+    /// <summary>The value of a key, or <paramref name="defaultValue"/> if the map lacks the key.</summary>
+    /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
+    public TValue GetValueOrDefault(TKey key, TValue defaultValue) => TryGetValue(key, out var value) ? value : defaultValue;
+
     /// <summary>Writes the value of a key. If the map already holds a greater write of that key, nothing changes.</summary>
     /// <param name="key">The key.</param>
     /// <param name="value">The value.</param>
     /// <param name="stamp">
     /// The stamp that orders the write. Outside a store, pass the writer's own source and a logical time greater than that of every write
-    /// seen so far. In a reducer, pass the context itself (<see cref="ContextWriteExtensions"/>), so that a second write is not lost.
+    /// seen so far. In a reducer, pass the context itself, so that a second write is not lost.
     /// </param>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> or <paramref name="value"/> is <see langword="null"/>.</exception>
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
@@ -134,7 +148,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     /// greater write of that key, nothing changes.
     /// </summary>
     /// <param name="key">The key.</param>
-    /// <param name="stamp">The stamp that orders the removal, as for <see cref="Set"/>.</param>
+    /// <param name="stamp">The stamp that orders the removal, as for <c>Set</c>.</param>
     /// <exception cref="ArgumentNullException"><paramref name="key"/> is <see langword="null"/>.</exception>
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
     /// <exception cref="UnsupportedValueTypeException"><typeparamref name="TKey"/> or <typeparamref name="TValue"/> has no codec.</exception>
@@ -151,7 +165,7 @@ public sealed partial class LWWMap<TKey, TValue> : IDeltaCrdt<LWWMap<TKey, TValu
     /// such a merge also drops its earlier writes of other keys that this map does not have.
     /// </para>
     /// <para>
-    /// <see cref="Set"/> and <see cref="Remove"/> lose nothing: they write a key that is not in the map, whatever their stamp. So an update
+    /// <c>Set</c> and <c>Remove</c> lose nothing: they write a key that is not in the map, whatever their stamp. So an update
     /// that follows a log compaction (<see cref="ReplayContext.FollowsCut"/>) takes effect, even if it names an erased key. If two replicas
     /// erase concurrently, a key that only one of them has removed may stay in the bytes until the next erasure.
     /// </para>

@@ -1,15 +1,16 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Scuttlegen.Crdt.Json;
 
 namespace Scuttlegen.Crdt;
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class LWWMap<TKey, TValue> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteMap(writer, this, options);
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class ORMap<TKey, TValue> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteMap(writer, this, options);
@@ -24,13 +25,13 @@ public sealed partial class ORMap<TKey, TValue> : IJsonReadable
     }
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class ORMultiMap<TKey, TValue> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteMap(writer, this, options);
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class PNCounterMap<TKey> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteMap(writer, this, options);

@@ -47,6 +47,12 @@ public sealed partial class ORMultiMap<TKey, TValue> : IDeltaCrdt<ORMultiMap<TKe
     /// <summary>The empty map, with an empty causal context.</summary>
     public static ORMultiMap<TKey, TValue> Empty { get; } = new(ORMap<TKey, ORSet<TValue>>.Empty);
 
+    /// <summary>The keys, in the map's order.</summary>
+    public IReadOnlyCollection<TKey> Keys => MapParts.KeysOf(this);
+
+    /// <summary>The sets, in the order of their keys.</summary>
+    public IReadOnlyCollection<ORSet<TValue>> Values => MapParts.ValuesOf(this);
+
     /// <summary>How many keys are in the map.</summary>
     public int Count => _sets.Count;
 

@@ -51,6 +51,12 @@ public sealed partial class PNCounterMap<TKey> : IDeltaCrdt<PNCounterMap<TKey>, 
     /// <summary>The empty map.</summary>
     public static PNCounterMap<TKey> Empty { get; } = new(ORMap<TKey, ResettableCounter>.Empty);
 
+    /// <summary>The keys, in the map's order.</summary>
+    public IReadOnlyCollection<TKey> Keys => MapParts.KeysOf(this);
+
+    /// <summary>The counts, in the order of their keys.</summary>
+    public IReadOnlyCollection<Int128> Values => MapParts.ValuesOf(this);
+
     /// <summary>How many keys are in the map.</summary>
     public int Count => _counters.Count;
 

@@ -9,7 +9,7 @@ public sealed partial class TextMarks
 {
     /// <summary>
     /// New marks, to put into an action beside a text edit. They may stick to the characters which that edit inserts.
-    /// <see cref="PrepareEdits"/> creates both, and <see cref="Apply"/> applies this one.
+    /// <see cref="PrepareEdits"/> creates both, and <c>Apply</c> applies this one.
     /// </summary>
     [DebuggerDisplay("{Marks.Length} marks")]
     public sealed partial class Edit : IEquatable<Edit>, ICborCodec<Edit>

@@ -76,7 +76,7 @@ public sealed partial class LWWRegister<T> : IDeltaCrdt<LWWRegister<T>, LWWRegis
     /// <param name="value">The value.</param>
     /// <param name="stamp">
     /// The stamp that orders the write. Outside a store, pass the writer's own source and a logical time greater than that of every write
-    /// seen so far. In a reducer, pass the context itself (<see cref="ContextWriteExtensions"/>), so that a second write is not lost.
+    /// seen so far. In a reducer, pass the context itself, so that a second write is not lost.
     /// </param>
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
     /// <exception cref="UnsupportedValueTypeException"><typeparamref name="T"/> has no codec.</exception>

@@ -34,7 +34,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>
 /// <b>Order of dots:</b> a source must use its dots in ascending order, and the register must have seen all earlier dots of that source.
-/// This always holds in a reducer and on the source's own replica. See <see cref="ORSet{T}.Add"/>.
+/// This always holds in a reducer and on the source's own replica. See <c>ORSet.Add</c>.
 /// </para>
 /// <para>
 /// <b>Complexity,</b> for s sources and d ≤ s concurrent values (usually one): set takes O(d + log s). A merge takes

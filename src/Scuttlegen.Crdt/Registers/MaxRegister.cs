@@ -11,7 +11,7 @@ namespace Scuttlegen.Crdt;
 /// <remarks>
 /// <para>
 /// <b>Merge:</b> the greater value wins, in the order of its <see cref="ValueCodec{T}"/>. Numbers compare by value, strings ordinally,
-/// times by instant, and your own types by their bytes. The order is total: two values tie only if their bytes are equal.
+/// times by instant, and tuples and records member by member. Two values tie only if their bytes are equal.
 /// </para>
 /// <para><b>Empty</b> is a register that was never written. It has no value, and loses to every value.</para>
 /// <para><b>Deltas</b> are registers: the value, or the empty register if it lost.</para>
@@ -132,8 +132,7 @@ public sealed partial class MaxRegister<T> : IDeltaCrdt<MaxRegister<T>, MaxRegis
 
     private static int Compare(MaxRegister<T> left, MaxRegister<T> right)
     {
-        if (ReferenceEquals(left, right)) return 0;
         if (left.IsEmpty || right.IsEmpty) return (left.IsEmpty ? 0 : 1) - (right.IsEmpty ? 0 : 1);
-        return ValueCodec<T>.Default.Compare(left._value, right._value);
+        return ValueCodec<T>.Default.CompareValues(left._value, right._value);
     }
 }

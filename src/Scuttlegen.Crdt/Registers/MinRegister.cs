@@ -11,7 +11,7 @@ namespace Scuttlegen.Crdt;
 /// <remarks>
 /// <para>
 /// <b>Merge:</b> the lesser value wins, in the order of its <see cref="ValueCodec{T}"/>. Numbers compare by value, strings ordinally, times
-/// by instant, and your own types by their bytes. The order is total: two values tie only if their bytes are equal.
+/// by instant, and tuples and records member by member. Two values tie only if their bytes are equal.
 /// </para>
 /// <para><b>Empty</b> is a register that was never written. It has no value, and loses to every value.</para>
 /// <para><b>Deltas</b> are registers: the value, or the empty register if it lost.</para>
@@ -132,8 +132,7 @@ public sealed partial class MinRegister<T> : IDeltaCrdt<MinRegister<T>, MinRegis
 
     private static int Compare(MinRegister<T> left, MinRegister<T> right)
     {
-        if (ReferenceEquals(left, right)) return 0;
         if (left.IsEmpty || right.IsEmpty) return (left.IsEmpty ? 0 : 1) - (right.IsEmpty ? 0 : 1);
-        return ValueCodec<T>.Default.Compare(right._value, left._value);
+        return ValueCodec<T>.Default.CompareValues(right._value, left._value);
     }
 }

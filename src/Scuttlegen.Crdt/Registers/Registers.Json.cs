@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Scuttlegen.Crdt.Json;
 
 namespace Scuttlegen.Crdt;
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class LWWRegister<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options)
@@ -13,13 +14,13 @@ public sealed partial class LWWRegister<T> : IJsonReadable
     }
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class MVRegister<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteArray(writer, this, options);
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class MaxRegister<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options)
@@ -29,7 +30,7 @@ public sealed partial class MaxRegister<T> : IJsonReadable
     }
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class MinRegister<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options)

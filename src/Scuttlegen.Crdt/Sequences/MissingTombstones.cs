@@ -4,7 +4,7 @@ namespace Scuttlegen.Crdt.Sequences;
 
 /// <summary>
 /// Finds the tombstones that a sequence needs before it can take an edit. They stand for rejected insertions, which the edit's author
-/// saw as a prediction. Only stores with an authority have such insertions.
+/// saw as a prediction.
 /// </summary>
 /// <remarks>
 /// Each rejected insertion enters a sequence once, as a whole. So the work for all edits together is bounded by the number of places and

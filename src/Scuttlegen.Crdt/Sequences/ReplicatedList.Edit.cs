@@ -12,7 +12,7 @@ public sealed partial class ReplicatedList<T>
 {
     /// <summary>
     /// A list edit to put into an action. It holds the items to insert or the item to move, with their new neighbours, or the items to
-    /// remove. <see cref="PrepareInsert"/>, <see cref="PrepareRemove"/> and <see cref="PrepareMove"/> create it, and <see cref="Apply"/>
+    /// remove. <see cref="PrepareInsert"/>, <see cref="PrepareRemove"/> and <see cref="PrepareMove"/> create it, and <c>Apply</c>
     /// applies it.
     /// </summary>
     [DebuggerDisplay("{Items.Length} inserted, {RemovedCount} removed, moves: {IsMove}")]

@@ -98,7 +98,7 @@ public sealed partial class ReplicatedList<T>
     /// positions as tombstones. So later edits next to it become visible. O(log n + items).
     /// </summary>
     /// <param name="edit">The edit.</param>
-    /// <param name="dot">The dot that <see cref="Apply"/> would get.</param>
+    /// <param name="dot">The dot that <c>Apply</c> would get.</param>
     /// <exception cref="ArgumentNullException"><paramref name="edit"/> is <see langword="null"/>.</exception>
     /// <exception cref="ArgumentOutOfRangeException">The dot's sequence is 0, or too few numbers follow the dot's number.</exception>
     public ReplicatedList<T> Reject(Edit edit, Dot dot)
@@ -130,7 +130,7 @@ public sealed partial class ReplicatedList<T>
     /// <summary>Inserts an item.</summary>
     /// <remarks>
     /// Use this only outside a store. In a reducer, the list may differ from the one that the author saw, so an index may point elsewhere.
-    /// There, use <see cref="PrepareInsert"/> and <see cref="Apply"/>.
+    /// There, use <see cref="PrepareInsert"/> and <c>Apply</c>.
     /// </remarks>
     /// <param name="index">From 0 to <see cref="Count"/>.</param>
     /// <param name="item">The item.</param>
@@ -143,7 +143,7 @@ public sealed partial class ReplicatedList<T>
     /// <summary>Removes the items that are in the given range now.</summary>
     /// <remarks>
     /// Use this only outside a store. In a reducer, the list may differ from the one that the author saw, so an index may point elsewhere.
-    /// There, use <see cref="PrepareRemove"/> and <see cref="Apply"/>.
+    /// There, use <see cref="PrepareRemove"/> and <c>Apply</c>.
     /// </remarks>
     /// <param name="index">The index of the first item.</param>
     /// <param name="count">How many.</param>
@@ -158,7 +158,7 @@ public sealed partial class ReplicatedList<T>
     /// <summary>Moves the item at <paramref name="from"/> to <paramref name="to"/>.</summary>
     /// <remarks>
     /// Use this only outside a store. In a reducer, the list may differ from the one that the author saw, so an index may point elsewhere.
-    /// There, use <see cref="PrepareMove"/> and <see cref="Apply"/>.
+    /// There, use <see cref="PrepareMove"/> and <c>Apply</c>.
     /// </remarks>
     /// <param name="from">The index of the item before the move.</param>
     /// <param name="to">The index of the item after the move.</param>

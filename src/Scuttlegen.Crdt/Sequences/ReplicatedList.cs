@@ -44,7 +44,7 @@ namespace Scuttlegen.Crdt;
 /// <para>
 /// The merge is a join for all edits that this type's methods prepare. A forged edit can remove the position that an item was moved to,
 /// without removing the item. Replicas that received the item's moves in different orders may then show it at different positions. A store
-/// avoids this, because it applies all edits in one total order. For this reason, a reducer that calls <see cref="Apply"/> may not set
+/// avoids this, because it applies all edits in one total order. For this reason, a reducer that calls <c>Apply</c> may not set
 /// <see cref="ReducerAttribute.Commutes"/>.
 /// </para>
 /// <para>

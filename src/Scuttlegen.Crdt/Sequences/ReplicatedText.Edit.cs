@@ -10,7 +10,7 @@ public sealed partial class ReplicatedText
 {
     /// <summary>
     /// A text edit to put into an action. It holds the text to insert with its neighbours, and the characters to delete.
-    /// <see cref="PrepareReplace"/> and the other <c>Prepare</c> methods create it, and <see cref="Apply"/> applies it.
+    /// <see cref="PrepareReplace"/> and the other <c>Prepare</c> methods create it, and <c>Apply</c> applies it.
     /// </summary>
     [DebuggerDisplay("\"{Text}\", {Deleted.Length} runs deleted")]
     public sealed partial class Edit : IEquatable<Edit>, ICborCodec<Edit>

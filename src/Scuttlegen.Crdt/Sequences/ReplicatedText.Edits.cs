@@ -50,7 +50,7 @@ public sealed partial class ReplicatedText
     /// saw. O(log n + length).
     /// </summary>
     /// <remarks>
-    /// In a store with an authority, the edit may refer to characters whose insertion was rejected. These are first inserted as tombstones,
+    /// In a store that keeps places, the edit may refer to characters whose insertion was rejected. These are first inserted as tombstones,
     /// and the delta holds them too.
     /// </remarks>
     /// <param name="edit">The edit.</param>
@@ -83,8 +83,8 @@ public sealed partial class ReplicatedText
     /// tombstones. So text that was later typed next to it becomes visible. O(log n + length).
     /// </summary>
     /// <param name="edit">The edit.</param>
-    /// <param name="dot">The dot that <see cref="Apply"/> would get.</param>
-    /// <inheritdoc cref="Apply" path="/exception"/>
+    /// <param name="dot">The dot that <c>Apply</c> would get.</param>
+    /// <inheritdoc cref="Apply(Edit, Dot)" path="/exception"/>
     public ReplicatedText Reject(Edit edit, Dot dot)
     {
         ArgumentNullException.ThrowIfNull(edit);
@@ -112,15 +112,15 @@ public sealed partial class ReplicatedText
     /// <summary>Inserts <paramref name="text"/>.</summary>
     /// <remarks>
     /// Use this only outside a store. In a reducer, the text may differ from the one that the author saw, so an index may point elsewhere.
-    /// There, use <see cref="PrepareInsert"/> and <see cref="Apply"/>.
+    /// There, use <see cref="PrepareInsert"/> and <c>Apply</c>.
     /// </remarks>
-    /// <inheritdoc cref="Replace"/>
+    /// <inheritdoc cref="Replace(int, int, string, Dot)"/>
     public Mutation<ReplicatedText, Delta> Insert(int index, string text, Dot dot) => Apply(PrepareInsert(index, text), dot);
 
     /// <summary>Deletes the characters that are in the given range now.</summary>
     /// <remarks>
     /// Use this only outside a store. In a reducer, the text may differ from the one that the author saw, so an index may point elsewhere.
-    /// There, use <see cref="PrepareDelete"/> and <see cref="Apply"/>.
+    /// There, use <see cref="PrepareDelete"/> and <c>Apply</c>.
     /// </remarks>
     /// <inheritdoc cref="PrepareReplace"/>
     public Mutation<ReplicatedText, Delta> Delete(int index, int length)
@@ -132,7 +132,7 @@ public sealed partial class ReplicatedText
     /// <summary>Replaces the characters in the given range with <paramref name="text"/>.</summary>
     /// <remarks>
     /// Use this only outside a store. In a reducer, the text may differ from the one that the author saw, so an index may point elsewhere.
-    /// There, use <see cref="PrepareReplace"/> and <see cref="Apply"/>. Only those keep the formats of the replaced text.
+    /// There, use <see cref="PrepareReplace"/> and <c>Apply</c>. Only those keep the formats of the replaced text.
     /// </remarks>
     /// <param name="index">The position, in UTF-16 code units.</param>
     /// <param name="length">The length to delete, in UTF-16 code units.</param>

@@ -53,7 +53,7 @@ internal partial struct Sequence<TSlice>
     public readonly bool HasSameBytes(in Sequence<TSlice> other)
     {
         if (!_waiting.IsSameAs(other._waiting) && !_waiting.Joined().HasSameBytes(other._waiting.Joined())) return false;
-        if (Sharing.AreOne(Root, other.Root)) return true;
+        if (HaveSamePieces(Root, other.Root)) return true;
         if (Width != other.Width) return false;
         using var theirs = other.Runs().GetEnumerator();
         foreach (var run in Runs())
@@ -63,6 +63,16 @@ internal partial struct Sequence<TSlice>
 
         return !theirs.MoveNext();
     }
+
+    /// <summary>Whether both are cut into equal pieces. It skips shared parts, so it is quick for two results of one edit.</summary>
+    private static bool HaveSamePieces(Node left, Node right) => Sharing.AreOne(left, right) || (left, right) switch
+    {
+        (Branch { Children: var ours }, Branch { Children: var theirs }) =>
+            ours.Length == theirs.Length && ours.Zip(theirs, HaveSamePieces).All(static isSame => isSame),
+        (Leaf<TSlice> { Pieces: var ours }, Leaf<TSlice> { Pieces: var theirs }) =>
+            ours.Length == theirs.Length && ours.Zip(theirs).All(static pair => pair.First.HasSameBytes(pair.Second)),
+        _ => false,
+    };
 
     /// <summary>Equal where the bytes are.</summary>
     public readonly int GetValueHashCode() => HashCode.Combine(Width, _authors.Count, _waiting.IsEmpty);

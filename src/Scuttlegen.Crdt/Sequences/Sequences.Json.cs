@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Scuttlegen.Crdt.Json;
 
 namespace Scuttlegen.Crdt;
 
-[JsonConverter(typeof(CrdtJsonConverter<ReplicatedText>))]
+[JsonConverter(typeof(DefaultCrdtJsonConverter<ReplicatedText>))]
 public sealed partial class ReplicatedText : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => writer.WriteStringValue(ToString());
@@ -24,7 +25,7 @@ public sealed partial class ReplicatedText : IJsonReadable
     }
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class ReplicatedList<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteArray(writer, this, options);

@@ -50,7 +50,7 @@ public sealed partial class ORSet<T>
         /// <summary>
         /// Creates the delta of an add from its dot alone. The delta is correct on every replica and in any order, even if the source's
         /// earlier dots are missing. But it cannot list the dots that the source skipped. So a causal context keeps one range for each such
-        /// add, until <see cref="Add"/> closes the gaps. Prefer <see cref="Add"/> if the set has seen all earlier dots of the source.
+        /// add, until <c>Add</c> closes the gaps. Prefer <c>Add</c> if the set has seen all earlier dots of the source.
         /// </summary>
         /// <param name="element">The element.</param>
         /// <param name="dot">A new dot for this add.</param>
@@ -107,7 +107,7 @@ public sealed partial class ORSet<T>
         /// <summary>Whether they differ.</summary>
         public static bool operator !=(Delta? left, Delta? right) => !(left == right);
 
-        /// <summary>The delta of <see cref="ORSet{T}.Add"/>.</summary>
+        /// <summary>The delta of <c>ORSet.Add</c>.</summary>
         /// <param name="element">The element.</param>
         /// <param name="dot">The add's dot.</param>
         /// <param name="alive">The dot again, unless it was seen before.</param>

@@ -33,7 +33,7 @@ namespace Scuttlegen.Crdt;
 /// </code>
 /// </para>
 /// <para>
-/// <b>Order of dots:</b> a source must use its dots in ascending order. Call <see cref="Add"/> only on a set that has seen all earlier dots
+/// <b>Order of dots:</b> a source must use its dots in ascending order. Call <c>Add</c> only on a set that has seen all earlier dots
 /// of that source. This always holds on the source's own replica. It also holds in a reducer, because a feed's updates are applied in
 /// order. The add can then tell other replicas which dots its source skipped, which keeps causal contexts compact. If the condition does
 /// not hold, use <see cref="Delta.OfAdd"/>.

@@ -31,7 +31,7 @@ namespace Scuttlegen.Crdt;
 /// </para>
 /// <para>
 /// <b>Order of dots:</b> a source must use its dots in ascending order, and the set must have seen all earlier dots of that source. This
-/// always holds in a reducer and on the source's own replica. See <see cref="ORSet{T}.Add"/>.
+/// always holds in a reducer and on the source's own replica. See <c>ORSet.Add</c>.
 /// </para>
 /// <para>
 /// <b>Complexity:</b> the same as two <see cref="ORSet{T}"/>s. The first read of <see cref="Count"/> takes O(r log n) for r removed

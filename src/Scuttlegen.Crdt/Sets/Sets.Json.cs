@@ -1,21 +1,22 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Scuttlegen.Crdt.Json;
 
 namespace Scuttlegen.Crdt;
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class GSet<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteArray(writer, this, options);
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class TwoPhaseSet<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteArray(writer, this, options);
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class ORSet<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteArray(writer, this, options);
@@ -30,7 +31,7 @@ public sealed partial class ORSet<T> : IJsonReadable
     }
 }
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class RWSet<T> : IJsonReadable
 {
     void IJsonReadable.WriteJsonValue(Utf8JsonWriter writer, JsonSerializerOptions options) => ReadableJson.WriteArray(writer, this, options);

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Scuttlegen.Crdt.Json;
 
 namespace Scuttlegen.Crdt;
 
-[JsonConverter(typeof(CrdtJsonConverterFactory))]
+[JsonConverter(typeof(DefaultCrdtJsonConverterFactory))]
 public sealed partial class ReplicatedTree<T> : IJsonReadable
 {
     // A list with parents, not nested: a tree may be deeper than JSON.

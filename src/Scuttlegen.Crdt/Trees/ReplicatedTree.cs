@@ -121,7 +121,7 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
     /// </summary>
     /// <param name="node">The node.</param>
     /// <param name="parent">Its new parent. If that was removed, the node is removed.</param>
-    /// <param name="stamp">The stamp that orders the move, as for <see cref="Create"/>.</param>
+    /// <param name="stamp">The stamp that orders the move, as for <c>Create</c>.</param>
     /// <param name="n">
     /// Orders moves with the same stamp. If one action makes several moves that depend on each other, pass 0, 1, 2, … A creation uses the
     /// number of its dot. Moves with the same number are applied in the order of their nodes.
@@ -133,8 +133,8 @@ public sealed partial class ReplicatedTree<T> : IDeltaCrdt<ReplicatedTree<T>, Re
 
     /// <summary>Moves a node with its subtree below <see cref="TreeNodeId.Trash"/>. A later move can restore it.</summary>
     /// <param name="node">The node.</param>
-    /// <param name="stamp">The stamp that orders the removal, as for <see cref="Create"/>.</param>
-    /// <param name="n">Orders moves with the same stamp, as for <see cref="Move"/>.</param>
+    /// <param name="stamp">The stamp that orders the removal, as for <c>Create</c>.</param>
+    /// <param name="n">Orders moves with the same stamp, as for <c>Move</c>.</param>
     /// <exception cref="ArgumentException"><paramref name="node"/> is <see cref="TreeNodeId.Root"/> or <see cref="TreeNodeId.Trash"/>.</exception>
     /// <exception cref="ArgumentOutOfRangeException">The stamp's logical time is 0: logical times begin at 1.</exception>
     public Mutation<ReplicatedTree<T>, ReplicatedTree<T>> Remove(TreeNodeId node, Stamp stamp, uint n = 0) => Move(node, TreeNodeId.Trash, stamp, n);

@@ -9,9 +9,9 @@ namespace Scuttlegen.Crdt.CompilerServices;
 /// <summary>The base of the codecs that the generator writes for values of CRDTs. It compares values by their bytes.</summary>
 /// <typeparam name="T">The type of the values.</typeparam>
 /// <param name="signature">Equal for codecs that write the same bytes. Empty if the bytes are those of the type's own codec.</param>
-/// <param name="sortsByValue">Whether the bytes sort as the values do.</param>
+/// <param name="hasOrder">Whether <see cref="CompareParts"/>, and then the bytes, sort as the values do.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class GeneratedValueCodec<T>(string signature, bool sortsByValue) : ValueCodec<T>
+public abstract class GeneratedValueCodec<T>(string signature, bool hasOrder) : ValueCodec<T>
 {
     private const BindingFlags OwnFields = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
@@ -23,7 +23,7 @@ public abstract class GeneratedValueCodec<T>(string signature, bool sortsByValue
     /// <summary>Why this codec would lose data; <see langword="null"/> if it loses none.</summary>
     internal string? Fault { get; private set; }
 
-    internal override bool SortsByValue => sortsByValue;
+    internal override bool HasOrder => hasOrder;
 
     internal override bool ComparesBytes => true;
 
@@ -63,6 +63,15 @@ public abstract class GeneratedValueCodec<T>(string signature, bool sortsByValue
         Write(ref writer, value);
         return XxHash3.HashToUInt64(writer.Written);
     }
+
+    internal override int CompareValues(T x, T y) => CompareParts(x, y) is not 0 and var order ? order : Compare(x, y);
+
+    /// <summary>Compares values whose bytes sort in another order. If it returns zero, the bytes decide.</summary>
+    protected virtual int CompareParts(T x, T y) => 0;
+
+    /// <summary>Compares one member of two values, the same in every culture.</summary>
+    protected static int ComparePart<TPart>(TPart x, TPart y) =>
+        typeof(TPart) == typeof(string) ? string.CompareOrdinal(x as string, y as string) : Comparer<TPart>.Default.Compare(x, y);
 
     /// <summary>Refuses a <c>null</c> in the place of a value. CRDTs give it a meaning of their own, such as a removal.</summary>
     /// <exception cref="WireFormatException">The next item is <c>null</c>.</exception>

@@ -30,11 +30,11 @@ public abstract class ValueCodec<T> : IComparer<T>
     public static ValueCodec<T> Default => BuiltIn ?? CodecChoice<T>.Use();
 
     /// <summary>The codec for CRDTs that keep the greatest or the least value.</summary>
-    internal static ValueCodec<T> Ordered => Default is { SortsByValue: true } codec
+    internal static ValueCodec<T> Ordered => Default is { HasOrder: true } codec
         ? codec
-        : throw new UnsupportedValueTypeException(typeof(T), "its bytes do not sort as its values do, which this register needs");
+        : throw new UnsupportedValueTypeException(typeof(T), "the register knows no order of its values");
 
-    internal virtual bool SortsByValue => true;
+    internal virtual bool HasOrder => true;
 
     /// <summary>Whether <see cref="Compare"/> encodes both values, and compares their bytes.</summary>
     internal virtual bool ComparesBytes => false;
@@ -52,6 +52,9 @@ public abstract class ValueCodec<T> : IComparer<T>
 
     /// <summary>Compares two values, neither of them <see langword="null"/>, in a total order that depends on nothing but their bytes.</summary>
     public abstract int Compare(T? x, T? y);
+
+    /// <summary>The order for the greatest or the least value. It is zero where <see cref="Compare"/> does.</summary>
+    internal virtual int CompareValues(T x, T y) => Compare(x, y);
 
     /// <summary>Whether <see cref="Compare"/> gives zero.</summary>
     internal virtual bool AreEqual(T x, T y) => Compare(x, y) == 0;

@@ -68,14 +68,16 @@ internal sealed class StoredRows(string room, Dictionary<string, ProjectionMark>
     }
 
     /// <summary>Makes new marks for some tables, and for the navigations that hold children for the first time.</summary>
-    /// <param name="updates">The number of updates behind the rows.</param>
+    /// <param name="point">Where the rows come from. A mark that does not name its identity is always replaced.</param>
     /// <param name="needsMark">Gets a table, and the number of updates in its present mark.</param>
-    public List<ProjectionMark> NextMarks(long updates, Func<TableModel, long, bool> needsMark) =>
+    public List<ProjectionMark> NextMarks(ProjectionPoint point, Func<TableModel, long, bool> needsMark) =>
     [
-        .. _tables.SelectMany(table => table.Marks.Where(name => needsMark(table, marks.GetValueOrDefault(name)?.Updates ?? 0)))
+        .. _tables.SelectMany(table => table.Marks.Where(name => marks.GetValueOrDefault(name) is { } old
+                ? needsMark(table, old.Updates) || MarkToken.Read(old.Token)?.Identity != point.Identity
+                : needsMark(table, 0)))
             .Distinct()
-            .Select(name => new ProjectionMark(name, room, updates, Guid.NewGuid())),
-        .. _filled.Except(marks.Keys).Select(name => new ProjectionMark(name, room, Updates: 0, Guid.NewGuid())),
+            .Select(name => new ProjectionMark(name, room, point.Updates, MarkToken.Create(point))),
+        .. _filled.Except(marks.Keys).Select(name => new ProjectionMark(name, room, Updates: 0, MarkToken.Create(point))),
     ];
 
     public void Stage(DbContext database, List<ProjectionMark> next)

@@ -24,6 +24,7 @@ internal static class ContractText
         if (store.StateCodec is { } codec) text.Append("  canonical ").Append(codec.Layout).Append('\n');
         if (store.Version != 1) text.Append("version ").Append(store.Version.ToString(CultureInfo.InvariantCulture)).Append('\n');
         if (store.HasAuthority) text.Append("authority\n");
+        if (store.KeepsPlacesSince > 0) text.Append(FormattableString.Invariant($"places since {store.KeepsPlacesSince}\n"));
         foreach (var migration in store.Migrations)
         {
             var place = "migration " + migration.From.ToString(CultureInfo.InvariantCulture);
@@ -43,7 +44,7 @@ internal static class ContractText
             text.Append('\n');
             foreach (var upcast in kind.Upcasts) AppendCode(text, "upcast", upcast.StableName, takesContext: false, upcast.CodeHash);
             AppendReducers(text, kind);
-            foreach (var guard in kind.Hooks.Guards)
+            foreach (var guard in ByName(kind.Hooks.Guards))
                 AppendCode(text, guard.Slice is null ? "guard root" : "guard slice " + guard.Slice.Name, DrawNames.Of(guard, kind.Action), guard.Guard.TakesContext, guard.Guard.CodeHash);
             foreach (var verifier in kind.Hooks.Verifiers)
                 AppendCode(text, "verifier", verifier.StableName, takesContext: false, verifier.CodeHash);
@@ -60,6 +61,13 @@ internal static class ContractText
             : "as versions {0} to {1} write it";
         return string.Format(CultureInfo.InvariantCulture, text, versions.First, versions.Last);
     }
+
+    /// <summary>The order in which guards run changes no state, so it is not part of the contract.</summary>
+    private static IEnumerable<GuardBinding> ByName(EquatableArray<GuardBinding> guards) => guards
+        .Where(static bound => !bound.Guard.IsOnResult)
+        .OrderBy(static bound => bound.Guard.StableName, StringComparer.Ordinal)
+        .ThenBy(static bound => bound.Guard.ActionType, StringComparer.Ordinal)
+        .Concat(guards.Where(static bound => bound.Guard.IsOnResult));
 
     private static void AppendReducers(StringBuilder text, KindBinding kind)
     {

@@ -12,9 +12,6 @@ namespace Scuttlegen.Generators.Binding;
 /// <summary>Everything that is wrong with the actions, reducers and stores of one compilation, by the symbol it is about.</summary>
 internal sealed class Findings
 {
-    // From here on, the overloads of a store cost about a second of each build, or more.
-    private const int ManyActions = 50;
-
     public static readonly Dictionary<string, DiagnosticDescriptor> ByRule = new(StringComparer.Ordinal)
     {
         [RuleIds.StoreWithoutReducers] = Descriptors.StoreWithoutReducers,
@@ -144,7 +141,7 @@ internal sealed class Findings
             var local = Attributes.Find(type, Attributes.LocalAction);
             if (_kept.Has(type, Attributes.Action))
                 Add(type, Diagnostic.Create(Descriptors.LocalAndGossiped, Attributes.LocationOf(local), type.Name));
-            else if (ActionExtractor.ExtractLocal(type, ReportingAt(type)) is { } facts) _actions[facts.Type] = (facts, type);
+            else if (ActionExtractor.ExtractLocal(type, _compilation, ReportingAt(type)) is { } facts) _actions[facts.Type] = (facts, type);
         }
 
         if (_kept.Has(type, Attributes.CrdtState)) _kept.Extract(type, CrdtStateExtractor.Extract, ReportingAt(type));
@@ -172,12 +169,9 @@ internal sealed class Findings
             if (binding is null) continue;
             Stores.Add(store.StoreName);
             _bindings.Add(binding);
-            RightFindings.Report(binding, action =>
-            {
-                var owner = _actions.TryGetValue(action.Type, out var own) ? own.Symbol : symbol;
-                return (ReportingAt(owner), owner.Locations[0]);
-            });
-            if (store.DispatchClass is null) ReportIfManyOverloads(binding, symbol);
+            ISymbol OwnerOf(ActionFacts action) => _actions.TryGetValue(action.Type, out var own) ? own.Symbol : symbol;
+            RightFindings.Report(binding, action => (ReportingAt(OwnerOf(action)), OwnerOf(action).Locations[0]));
+            ValidationFindings.Report(binding, symbol, OwnerOf, Add);
 
             // The binding lacks one of two reducers that overlap. That is no gap.
             if (!hasDuplicate) versions.ReportGaps(binding);
@@ -222,14 +216,6 @@ internal sealed class Findings
             if (!reduced.Contains(action.Key) && !wide.Exists(reducer => ReducedActions.IsOf(reducer, action.Value.Facts)))
                 Add(action.Value.Symbol, Diagnostic.Create(Descriptors.ActionWithoutReducer, action.Value.Symbol.Locations.FirstOrDefault(), action.Value.Symbol.Name));
         }
-    }
-
-    private void ReportIfManyOverloads(StoreBinding binding, INamedTypeSymbol store)
-    {
-        var attribute = Attributes.Find(store, Attributes.Store);
-        var count = binding.Kinds.Count + binding.LocalKinds.Count;
-        if (attribute.Named("GenericDispatch") is null && count >= ManyActions)
-            Add(store, Diagnostic.Create(Descriptors.ManyOverloads, Attributes.LocationOf(attribute), store.Name, count));
     }
 
     private void ReportActionless(IMethodSymbol method)

@@ -17,9 +17,7 @@ internal static class HookBinder
         var hung = hooks.Hooks.Where(hook => hook.ActionType == action.Type && !action.IsLocal).ToList();
         if (guards.Count + hung.Count == 0) return KindHooks.None;
 
-        var bound = guards
-            .Where(guard => guard.Versions.Includes(version))
-            .OrderBy(guard => guard.StableName, StringComparer.Ordinal).ThenBy(guard => guard.ActionType, StringComparer.Ordinal)
+        var bound = InRunningOrder(guards.FindAll(guard => guard.Versions.Includes(version)))
             .Select(guard => new GuardBinding(guard, Match(store, guard, action.IsLocal) is { IsRoot: false, Slices: [var slice] } ? slice : null));
         hung = [.. hung.OrderBy(hook => hook.StableName, StringComparer.Ordinal)];
         return new KindHooks(
@@ -64,6 +62,13 @@ internal static class HookBinder
         var (isRoot, slices) = Match(store, guard, guard.KnownAction?.IsLocal == true);
         return isRoot || slices.Count > 0;
     }
+
+    /// <summary>Generated checks and roles come first. The guards of one class keep the order of their declarations.</summary>
+    private static IEnumerable<GuardModel> InRunningOrder(List<GuardModel> guards) => guards
+        .Where(static guard => guard.IsBuiltIn)
+        .OrderBy(static guard => guard.StableName, StringComparer.Ordinal)
+        .ThenBy(static guard => guard.ActionType, StringComparer.Ordinal)
+        .Concat(guards.Where(static guard => !guard.IsBuiltIn).OrderBy(static guard => guard.DeclaringType.Name, StringComparer.Ordinal));
 
     private static bool MayJudge(StoreModel store, GuardModel guard, bool isLocal)
     {

@@ -5,6 +5,9 @@ namespace Scuttlegen.Generators.Binding;
 /// <summary>Which members that users declare in stores are those that are generated into them. All signatures of a name count, whether or not a kind's signer leaves one of them out.</summary>
 internal static class OwnMembers
 {
+    /// <summary>Stands for the type parameter of a generic method.</summary>
+    public const string AnyAction = "TAction";
+
     private const string Token = "global::System.Threading.CancellationToken";
     private const string Open = "OpenAsync";
     private const string Dispatch = "Dispatch";
@@ -15,7 +18,7 @@ internal static class OwnMembers
     public static OwnMember? FindClash(StoreModel store, IEnumerable<ActionFacts> actions)
     {
         if (store.OwnMembers.Count == 0) return null;
-        var types = new HashSet<string>(actions.Select(a => a.Type), StringComparer.Ordinal);
+        var types = new HashSet<string>(actions.Select(a => a.Type).Append(AnyAction), StringComparer.Ordinal);
         return store.OwnMembers.FirstOrDefault(member => IsGenerated(member, store, types));
     }
 

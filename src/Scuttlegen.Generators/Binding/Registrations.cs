@@ -1,5 +1,3 @@
-using Microsoft.CodeAnalysis;
-using Scuttlegen.Generators.Extraction;
 using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Binding;
@@ -28,23 +26,7 @@ internal static class Registrations
             }
 
             var isPublic = store.Registration == RegistrationKind.Public;
-            yield return new RegistrationModel(store.Declaration.HintName, space, store.Type, name, isPublic, store.Declaration.Marks)
-            {
-                ShortFormClass = FormattableString.Invariant($"{name}Registration{StableHash.Fnv1A(store.Type):X8}"),
-            };
+            yield return new RegistrationModel(store.Declaration.HintName, space, store.Type, name, isPublic, store.Declaration.Marks);
         }
     }
-
-    /// <summary>Notes the project's own helpers, which a generated overload must not replace.</summary>
-    public static RegistrationModel WithOwnHelpers(RegistrationModel store, Compilation compilation, CancellationToken token)
-    {
-        return store with { HasOwnShortForm = Declares("Add" + store.Name), HasOwnKeyedShortForm = Declares("AddKeyed" + store.Name) };
-
-        // The first question reads only the compiler's index of names.
-        bool Declares(string name) => compilation.ContainsSymbolsWithName(name, SymbolFilter.Member, token)
-            && compilation.GetSymbolsWithName(name, SymbolFilter.Member, token).OfType<IMethodSymbol>().Any(TakesFunctionOfOneValue);
-    }
-
-    private static bool TakesFunctionOfOneValue(IMethodSymbol method) =>
-        method.Parameters.Any(static parameter => parameter.Type is INamedTypeSymbol { DelegateInvokeMethod.Parameters.Length: 1 });
 }

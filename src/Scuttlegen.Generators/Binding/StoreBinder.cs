@@ -118,6 +118,7 @@ internal static class StoreBinder
             {
                 Action = action,
                 Upcasts = upcasts.PathOf(action.Type).ToEquatableArray(),
+                AfterUpcasts = today.Type == action.Type ? null : today,
             };
         }
 
@@ -144,6 +145,8 @@ internal static class StoreBinder
             foreach (var table in store.Tables) guards.AddRange(table.ResultGuards);
             var methods = guards.ConvertAll(static guard => (guard.Versions, guard.ReadsVersion));
             foreach (var reducer in slots.Of(today.Type)) methods.Add((reducer.Versions, reducer.ReadsVersion));
+            var concernsPlaces = store.KeepsPlacesOf(today) || slots.Of(today.Type).Any(store.BeginsKeepingPlacesAt);
+            if (concernsPlaces) methods.Add((VersionRange.All with { Since = store.KeepsPlacesSince }, false));
             return methods;
         }
     }
@@ -206,7 +209,9 @@ internal static class StoreBinder
         var root = slots.Find(action.Type, ReducerSlots.Root, version);
         if (store.Tables.Count > 0 && !action.IsGenesis)
             hooks = hooks with { Guards = hooks.Guards.Concat(GuardsOnResult(store, slices, root, version)).ToEquatableArray() };
-        return new KindBinding(action, slices.ToEquatableArray(), root, hooks, sets.FactsOf(slices, root, hooks.Guards));
+        var facts = sets.FactsOf(slices, root, hooks.Guards);
+        if (store.KeepsPlacesOf(action)) facts = facts with { Writes = facts.Writes | sets.MaskOf(store.Access!.Name) };
+        return new KindBinding(action, slices.ToEquatableArray(), root, hooks, facts);
     }
 
     private static IEnumerable<GuardBinding> GuardsOnResult(

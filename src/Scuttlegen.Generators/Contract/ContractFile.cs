@@ -1,10 +1,11 @@
 using System.Globalization;
+using System.Text;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.Text;
 using Scuttlegen.Generators.Binding;
 using Scuttlegen.Generators.Draws;
-using static Scuttlegen.Generators.Contract.ContractLines;
+using static Scuttlegen.Generators.Contract.ContractEntry;
 using static Scuttlegen.Generators.Contract.QuotedText;
 
 namespace Scuttlegen.Generators.Contract;
@@ -33,7 +34,8 @@ internal sealed record StateLine(string Store, int Version, LayoutNode Layout, T
 /// </summary>
 internal sealed class ContractFile
 {
-    private const string HeaderStart = "# wire contract ";
+    public const string OtherCodePage = "this line is in another code page; save the file as UTF-8";
+
     private const string Header = HeaderStart + "1";
     private const string Quoted = @"""(?:[^""\\]|\\.)+""";
 
@@ -55,31 +57,25 @@ internal sealed class ContractFile
     {
         Path = path;
         Text = text;
-        var hasHeader = false;
-        var details = new List<(string Line, int Start)>();
-        foreach (var line in text.Lines)
-        {
-            // A byte order mark stays in the text if files were joined, or if an editor has written two.
-            var indented = line.ToString().TrimEnd();
-            var content = indented.TrimStart('\uFEFF', ' ', '\t');
-            var start = line.Start + indented.Length - content.Length;
-            if (content.Length == 0) continue;
-            if (!hasHeader)
-            {
-                hasHeader = true;
-                if (content is Header or HeaderStart + "2" or HeaderStart + "3") Format = content[content.Length - 1] - '0';
-                else _errors.Add((line.Span, HeaderFault(content)));
-            }
+        var entries = text.Lines.Where(static line => !line.SpanIncludingLineBreak.IsEmpty)
+            .Select(static line => new ContractEntry(line.ToString(), line.Start))
+            .SkipWhile(static entry => entry.Text.Length == 0).ToList();
+        if (entries is [{ Text: Header or HeaderStart + "2" or HeaderStart + "3" } header, ..]) Format = header.Text[^1] - '0';
+        else if (entries is [var first, ..]) _errors.Add((text.Lines.GetLineFromPosition(first.Start).Span, HeaderFault(first)));
+        Body = [.. entries.Skip(1)];
 
-            if (content.StartsWith(Drawn, StringComparison.Ordinal)) ReadDraws(content, start);
-            else if (content.StartsWith(ContractLines.Calls, StringComparison.Ordinal)) ReadCalls(content, start);
-            else if (content.StartsWith(State, StringComparison.Ordinal)) ReadState(content, start);
-            else if (content.StartsWith(Store, StringComparison.Ordinal)) ReadStore(content, start);
-            else if (content.StartsWith(Detail, StringComparison.Ordinal)) details.Add((content, start));
-            else if (content[0] != '#') ReadLine(content, start);
+        // Details come last, because they are attached to the layouts of other lines.
+        foreach (var entry in entries.Where(static entry => !entry.IsCommentOrEmpty).OrderBy(static entry => entry.Marker == Detail))
+        {
+            if (IsMisread(entry)) Fail(entry, OtherCodePage);
+            else if (entry.Marker == Drawn) ReadDraws(entry);
+            else if (entry.Marker == ContractEntry.Calls) ReadCalls(entry);
+            else if (entry.Marker == State) ReadState(entry);
+            else if (entry.Marker == Store) ReadStore(entry);
+            else if (entry.Marker == Detail) ReadDetail(entry);
+            else ReadKind(entry);
         }
 
-        foreach (var (line, start) in details) ReadDetail(line, start);
         Lines = [.. _lines.Values.OrderBy(static line => line.Span.Start)];
         States = [.. _states.Values.OrderBy(static line => line.Span.Start)];
     }
@@ -87,6 +83,9 @@ internal sealed class ContractFile
     public string Path { get; }
 
     public SourceText Text { get; }
+
+    /// <summary>All lines after the header.</summary>
+    public IReadOnlyList<ContractEntry> Body { get; }
 
     /// <summary>
     /// The number in the header. From 2 on, a release writes all of the file. Before 3, it has no stores and no details, says less about
@@ -126,6 +125,14 @@ internal sealed class ContractFile
         _stores.Exists(line => line.Store == name && line.Switch == on)
         && !findings.DeclaredStores.Any(store => store.Model.StoreName == name && on.IsOn(store.Model)));
 
+    /// <summary>Whether only the default makes a store order by the clock, although it may have been released without that.</summary>
+    public bool IsOrderUnchosen(Model.StoreModel store)
+    {
+        if (store is not { NamedOrder: null, OrdersByClock: true }) return false;
+        var mayBeReleased = HasStore(store.StoreName) || (Format < 3 && Lines.Count > 0);
+        return mayBeReleased && !_stores.Exists(line => line.Store == store.StoreName && line.Switch == StoreSwitch.Clock);
+    }
+
     /// <summary>The released rules of a table, if they differ now. With an authority they may, because its verdicts are final.</summary>
     public string? FindOtherRules(Model.StoreModel store, Model.TableModel table)
     {
@@ -137,21 +144,39 @@ internal sealed class ContractFile
             || (store.AllRulesSince > 1 && declared.StartsWith(rules + Tables.TableRules.Since, StringComparison.Ordinal));
     }
 
-    private static string HeaderFault(string line) => line.StartsWith(HeaderStart, StringComparison.Ordinal)
+    /// <summary>If a file is no Unicode, the compiler takes the code page of the machine, or replaces what it cannot decode.</summary>
+    public bool IsMisread(ContractEntry entry) => Text.Encoding switch
+    {
+        null or UTF8Encoding { DecoderFallback: DecoderExceptionFallback } => false,
+        UTF8Encoding or UnicodeEncoding or UTF32Encoding => entry.Text.Contains('\uFFFD'),
+        _ => entry.Text.Any(static letter => letter > 127),
+    };
+
+    private static TextSpan SpanOf(ContractEntry entry) => new(entry.Start, entry.Text.Length);
+
+    private static string HeaderFault(ContractEntry entry) => entry.IsHeader
         ? "this version of Scuttlegen does not know the format that the first line names; "
             + $"update Scuttlegen, or correct the line to '{Header}'"
         : $"the first line of the file must be '{Header}'; insert it";
 
-    private void ReadStore(string line, int start)
+    private void Fail(ContractEntry entry, string message, int from = 0) =>
+        _errors.Add((TextSpan.FromBounds(entry.Start + Math.Min(from, entry.Text.Length), SpanOf(entry).End), message));
+
+    /// <summary>The layout at the end of a line; <see langword="null"/> after an error.</summary>
+    private LayoutNode? ReadLayout(ContractEntry entry, int position)
     {
-        var position = Store.Length;
-        var span = new TextSpan(start, line.Length);
-        var store = Unquote(line, ref position);
-        var rest = line.Substring(position);
+        var layout = LayoutParser.Parse(entry.Text, position, out var error);
+        if (layout is null) Fail(entry, error.Message, error.Position);
+        return layout;
+    }
+
+    private void ReadStore(ContractEntry entry)
+    {
+        var (store, rest) = (entry.Name, entry.Text.Substring(entry.NameEnd));
         var on = StoreSwitch.All.FirstOrDefault(known => rest == " " + known.Name);
         if (store is not null && (rest.Length == 0 || on is not null))
         {
-            _stores.Add(new StoreLine(store, on, span));
+            _stores.Add(new StoreLine(store, on, SpanOf(entry)));
             return;
         }
 
@@ -164,24 +189,18 @@ internal sealed class ContractFile
         }
 
         var switches = string.Join(" or ", StoreSwitch.All.Select(static known => known.Name));
-        _errors.Add((span, $"a line of a store has the form {Store}\"name\", which may be followed by {switches}"));
+        Fail(entry, $"a line of a store has the form {Store}\"name\", which may be followed by {switches}");
     }
 
-    private void ReadDetail(string line, int start)
+    private void ReadDetail(ContractEntry entry)
     {
-        var position = Detail.Length;
-        var span = new TextSpan(start, line.Length);
-        if (Unquote(line, ref position) is not { } owner || VersionAndPlace.Match(line, position) is not { Success: true } match)
+        if (entry.Name is not { } owner || VersionAndPlace.Match(entry.Text, entry.NameEnd) is not { Success: true } match)
         {
-            _errors.Add((span, $"a line of a type has the form {Detail}\"kind\" @0.1 type, or {Detail}\"store\" version @0.1 type"));
+            Fail(entry, $"a line of a type has the form {Detail}\"kind\" @0.1 type, or {Detail}\"store\" version @0.1 type");
             return;
         }
 
-        if (LayoutParser.Parse(line, match.Index + match.Length, out var error) is not { } detail)
-        {
-            _errors.Add((TextSpan.FromBounds(start + Math.Min(error.Position, line.Length), span.End), error.Message));
-            return;
-        }
+        if (ReadLayout(entry, match.Index + match.Length) is not { } detail) return;
 
         // A line whose kind or state is not in the file has no effect, and the next release removes it.
         var place = match.Groups["place"].Captures.Cast<Capture>().Select(Number).ToList();
@@ -199,29 +218,27 @@ internal sealed class ContractFile
         {
             var attached = LayoutDetails.Attach(plain, place, detail);
             if (attached is null)
-                _errors.Add((span, "the layout has no such type at this place, or another line describes it; correct or remove the line"));
+                Fail(entry, "the layout has no such type at this place, or another line describes it; correct or remove the line");
             return attached;
         }
     }
 
-    private void ReadDraws(string line, int start)
+    private void ReadDraws(ContractEntry entry)
     {
-        var position = Drawn.Length;
-        var store = Unquote(line, ref position);
+        var (line, position) = (entry.Text, entry.NameEnd);
         var hasSpace = position < line.Length && line[position++] == ' ';
-        var span = new TextSpan(start, line.Length);
-        if (store is not null && hasSpace && Unquote(line, ref position) is { } name && position == line.Length)
-            _draws.Add(new DrawLine(store, name, span));
+        if (entry.Name is { } store && hasSpace && Unquote(line, ref position) is { } name && position == line.Length)
+            _draws.Add(new DrawLine(store, name, SpanOf(entry)));
         else
-            _errors.Add((span, $"a line of draws has the form {Drawn}\"store\" \"Namespace.Type.Method(kind)Slice\""));
+            Fail(entry, $"a line of draws has the form {Drawn}\"store\" \"Namespace.Type.Method(kind)Slice\"");
     }
 
-    private void ReadCalls(string line, int start)
+    private void ReadCalls(ContractEntry entry)
     {
-        var span = new TextSpan(start, line.Length);
+        var (line, span) = (entry.Text, SpanOf(entry));
         if (CallsForm.Match(line) is not { Success: true, Groups: var parts })
         {
-            _errors.Add((span, $"a line of calls has the form {ContractLines.Calls}\"store\" \"kind\" version \"name\" Method:target …"));
+            Fail(entry, $"a line of calls has the form {ContractEntry.Calls}\"store\" \"kind\" version \"name\" Method:target …");
             return;
         }
 
@@ -231,69 +248,42 @@ internal sealed class ContractFile
         string At(int position) => Unquote(line, ref position)!;
     }
 
-    private void ReadState(string line, int start)
+    private void ReadState(ContractEntry entry)
     {
-        var position = State.Length;
-        var span = new TextSpan(start, line.Length);
-        var store = Unquote(line, ref position);
+        var (line, store, position) = (entry.Text, entry.Name, entry.NameEnd);
         var space = position < line.Length && line[position] == ' ' ? line.IndexOf(' ', position + 1) : -1;
         var number = space < 0 ? "" : line.Substring(position + 1, space - position - 1);
         if (store is null || !int.TryParse(number, NumberStyles.None, CultureInfo.InvariantCulture, out var version))
-        {
-            _errors.Add((span, $"a line of a state has the form {State}\"store\" version Namespace.Type[Member:type, …]"));
-        }
-        else if (LayoutParser.Parse(line, space + 1, out var error) is not { } layout)
-            _errors.Add((TextSpan.FromBounds(start + Math.Min(error.Position, line.Length), span.End), error.Message));
+            Fail(entry, $"a line of a state has the form {State}\"store\" version Namespace.Type[Member:type, …]");
         else if (_states.ContainsKey((store, version)))
-            _errors.Add((span, $"{KeyOfState(store, version)} has a line already; keep one of the two"));
-        else _states.Add((store, version), new StateLine(store, version, layout, span));
+            Fail(entry, $"{ContractLines.KeyOfState(store, version)} has a line already; keep one of the two");
+        else if (ReadLayout(entry, space + 1) is { } layout)
+            _states.Add((store, version), new StateLine(store, version, layout, SpanOf(entry)));
     }
 
-    private void ReadLine(string line, int start)
+    private void ReadKind(ContractEntry entry)
     {
-        void Fail(int from, string message) => _errors.Add((TextSpan.FromBounds(start + Math.Min(from, line.Length), start + line.Length), message));
-
-        var isRemoved = line.StartsWith(Removed, StringComparison.Ordinal);
-        var position = isRemoved ? Removed.Length : 0;
-        if (Unquote(line, ref position) is not { } kind)
+        var (isRemoved, space) = (entry.Marker == Removed, entry.TypeEnd);
+        if (entry.Name is not { } kind)
         {
-            Fail(0, isRemoved
+            Fail(entry, isRemoved
                 ? $"{Removed} stands in front of the whole line of a kind: {Removed}\"kind\" Namespace.Type [Member:type, …]"
                 : "a line begins with the kind in quotation marks, or with '#' if it is a comment");
             return;
         }
 
-        var space = position < line.Length && line[position] == ' ' ? line.IndexOf(" [", position + 1, StringComparison.Ordinal) : -1;
         if (space < 0)
         {
-            Fail(position, "the type and the layout of the kind are missing: \"kind\" Namespace.Type [Member:type, …]");
+            Fail(entry, "the type and the layout of the kind are missing: \"kind\" Namespace.Type [Member:type, …]", entry.NameEnd);
             return;
         }
 
-        var type = line.Substring(position + 1, space - position - 1);
-        if (LayoutParser.Parse(line, space + 1, out var error) is not { } node)
-        {
-            Fail(error.Position, error.Message);
-            return;
-        }
-
-        var layout = node switch
-        {
-            RecordNode { IsUnion: false } record => record,
-            _ => null,
-        };
-        if (layout is null)
-        {
-            Fail(space + 1, "the layout of a kind is a list of members: [Member:type, …]");
-            return;
-        }
-
-        if (Find(kind) is { } first)
-        {
-            Fail(0, $"the kind {Binding.ContractText.Quote(kind)} is in line {Text.Lines.GetLineFromPosition(first.Span.Start).LineNumber + 1} already; keep one of the two");
-            return;
-        }
-
-        _lines.Add(kind, new ContractLine(kind, new LayoutRoot(type, layout), isRemoved, new TextSpan(start, line.Length)));
+        if (ReadLayout(entry, space + 1) is not { } node) return;
+        var type = entry.Text.Substring(entry.NameEnd + 1, space - entry.NameEnd - 1);
+        if (node is not RecordNode { IsUnion: false } layout)
+            Fail(entry, "the layout of a kind is a list of members: [Member:type, …]", space + 1);
+        else if (Find(kind) is { Span.Start: var first })
+            Fail(entry, $"the kind {ContractText.Quote(kind)} is in line {Text.Lines.IndexOf(first) + 1} already; keep one of the two");
+        else _lines.Add(kind, new ContractLine(kind, new LayoutRoot(type, layout), isRemoved, SpanOf(entry)));
     }
 }

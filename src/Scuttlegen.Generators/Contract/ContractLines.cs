@@ -1,18 +1,12 @@
 using System.Globalization;
 using static Scuttlegen.Generators.Binding.ContractText;
+using static Scuttlegen.Generators.Contract.ContractEntry;
 
 namespace Scuttlegen.Generators.Contract;
 
 /// <summary>Prints the lines of a contract file. The key of a line is the part that no other line of the file has.</summary>
 internal static class ContractLines
 {
-    public const string Removed = "*REMOVED*";
-    public const string Drawn = "*DRAWS*";
-    public const string Calls = "*CALLS*";
-    public const string State = "*STATE*";
-    public const string Store = "*STORE*";
-    public const string Detail = "*TYPE*";
-
     public static string PrintKind(string kind, LayoutRoot layout) => $"{Quote(kind)} {layout.Type} {layout.Layout.Print()}";
 
     public static string PrintDraws(string store, string name) => $"{Drawn}{Quote(store)} {Quote(name)}";

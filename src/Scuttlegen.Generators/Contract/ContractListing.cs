@@ -14,12 +14,9 @@ internal static class ContractListing
     /// <summary>Before a shipped line of draws that protects nothing: the release removes it.</summary>
     public const string Dropped = "*DROPPED*";
 
-    /// <summary>The only line, if a contract file cannot be read.</summary>
-    public const string Unreadable = "*UNREADABLE*";
-
     public static IEnumerable<string> Of(Compilation compilation, WireContract contract, CancellationToken cancellation)
     {
-        if (contract.HasErrors) return [Unreadable];
+        if (contract.HasErrors) return [];
         var actions = DeclaredActions.Of(compilation, cancellation);
         var findings = Findings.For(compilation);
         var stores = findings.DeclaredStores.SelectMany(store => Store(contract, findings, store.Model))
@@ -31,7 +28,8 @@ internal static class ContractListing
     private static IEnumerable<string> Store(WireContract contract, Findings findings, StoreModel store) =>
     [
         ContractLines.PrintStore(store.StoreName),
-        .. StoreSwitch.All.Where(on => on.IsOn(store)).Select(on => ContractLines.PrintSwitch(store.StoreName, on)),
+        .. StoreSwitch.All.Where(on => on.IsOn(store)).Select(on =>
+            (contract.Shipped?.IsOrderUnchosen(store) == true ? Broken : "") + ContractLines.PrintSwitch(store.StoreName, on)),
         .. (contract.Shipped?.SwitchedOff(store.StoreName, findings) ?? [])
             .Select(off => Broken + ContractLines.PrintSwitch(store.StoreName, off)),
         .. store.Tables.Where(_ => !store.HasAuthority).Select(table =>

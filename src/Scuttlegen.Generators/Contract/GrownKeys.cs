@@ -36,7 +36,7 @@ internal static class GrownKeys
         }
     }
 
-    // Only the shipped file counts, so that recording a change for the next release does not end the warning.
+    // Only the shipped file counts, so that recording a change for the next release does not end the error.
     private static IEnumerable<Layout> OfActions(WireContract contract, DeclaredActions actions) =>
         from type in ProjectTypes.In(actions.Compilation)
         from action in actions.At(type)

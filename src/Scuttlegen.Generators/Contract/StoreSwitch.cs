@@ -8,12 +8,15 @@ namespace Scuttlegen.Generators.Contract;
 /// <param name="Consequence">The harm of turning the switch off.</param>
 internal sealed record StoreSwitch(string Name, Func<StoreModel, bool> IsOn, string Consequence)
 {
+    public static StoreSwitch Clock { get; } = new(
+        "OrdersByClock", static store => store.OrdersByClock, "this build would not accept the logical times of the released peers");
+
     public static IReadOnlyList<StoreSwitch> All { get; } =
     [
         new(
             "HasAuthority",
             static store => store.HasAuthority,
             "this build would ignore the order and the verdicts that the authority has confirmed"),
-        new("OrdersByClock", static store => store.OrdersByClock, "this build would not accept the logical times of the released peers"),
+        Clock,
     ];
 }

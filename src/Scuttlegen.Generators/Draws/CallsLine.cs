@@ -9,7 +9,7 @@ namespace Scuttlegen.Generators.Draws;
 /// <param name="Calls">The <see cref="DrawCall.Text"/> of each draw.</param>
 internal sealed record CallsLine(string Store, string Kind, int Since, string Name, IReadOnlyList<string> Calls, TextSpan Span = default)
 {
-    public string Key => FormattableString.Invariant($"{ContractLines.Calls}{Quote(Store)} {Quote(Kind)} {Since} {Quote(Name)}");
+    public string Key => FormattableString.Invariant($"{ContractEntry.Calls}{Quote(Store)} {Quote(Kind)} {Since} {Quote(Name)}");
 
     public bool IsNamed => Name[0] == '/';
 

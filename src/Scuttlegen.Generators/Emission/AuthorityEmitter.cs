@@ -1,4 +1,3 @@
-using System.Globalization;
 using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Emission;
@@ -7,7 +6,6 @@ namespace Scuttlegen.Generators.Emission;
 internal static class AuthorityEmitter
 {
     private const string PeerId = "global::Scuttlegen.PeerId";
-    private const string RejectedEdits = "global::Scuttlegen.Runtime.RejectedEdits";
     private const string ActionUpcast = "global::Scuttlegen.Runtime.ActionUpcast";
     private const string ImmutableArray = "global::System.Collections.Immutable.ImmutableArray";
 
@@ -16,7 +14,7 @@ internal static class AuthorityEmitter
         var store = binding.Store;
         if (!store.HasAuthority) return;
         writer.Line().Line("public override bool HasAuthority => true;");
-        EmitPlaces(writer, binding.Kinds);
+        PlacesEmitter.EmitGetPlaces(writer, binding.Kinds);
         EmitUpcasts(writer, binding.Kinds);
         if (store.Access is not { } access) return;
         var (state, slice) = (store.State.Name, "state." + access.Access);
@@ -24,11 +22,7 @@ internal static class AuthorityEmitter
         // A store with a version of its state has this member already.
         if (store.StateVersion == 0) writer.Line().Line($"public override {PeerId}? OwnerIn({state} state) => {slice}.RootOwner;");
         writer.Line()
-            .Line($"public override bool HasGrantIn({state} state, {PeerId} peer) => {slice}.PersonOf(peer).Id is var person")
-            .Indent()
-            .Line($"&& ({slice}.Grants.ContainsKey(person) || {slice}.RootOwner == person")
-            .Line($"    || {slice}.DefaultRole == global::Scuttlegen.AccessRole.Writer);")
-            .Unindent();
+            .Line($"public override bool HasGrantIn({state} state, {PeerId} peer) => {StoreModel.AccessControl}.HasGrant({slice}, peer);");
     }
 
     /// <summary>The beginning of a guard's condition. It skips the guard for an update that the authority has accepted.</summary>
@@ -43,23 +37,5 @@ internal static class AuthorityEmitter
         foreach (var upcast in upcasts)
             writer.Line($"new(typeof({upcast.From}), typeof({upcast.To}), static old => {upcast.CallTarget}(({upcast.From})old)),");
         writer.Close(");");
-    }
-
-    private static void EmitPlaces(IndentedWriter writer, EquatableArray<KindBinding> kinds)
-    {
-        var withEdits = new HashSet<string>(kinds.Where(static kind => kind.Action.MayHoldEdit).Select(static kind => kind.Action.Type));
-        if (withEdits.Count == 0) return;
-        writer.Line().Open("public override byte[]? GetPlaces(int kind, object action) => kind switch");
-        for (var index = 0; index < kinds.Count; index++)
-        {
-            // Reducers apply the edit of the action to which the upcasts lead.
-            var kind = kinds[index];
-            if (!withEdits.Contains(kind.Upcasts.Count == 0 ? kind.Action.Type : kind.Upcasts[kind.Upcasts.Count - 1].To)) continue;
-            var action = kind.Upcasts.Aggregate(
-                TableEmitter.Unboxed(kind.Action, "action"), static (old, upcast) => $"{upcast.CallTarget}({old})");
-            writer.Line($"{index.ToString(CultureInfo.InvariantCulture)} => {RejectedEdits}.GetPlaces(() => {action}),");
-        }
-
-        writer.Line("_ => null,").Close(";");
     }
 }

@@ -11,7 +11,7 @@ internal static class GuardEmitter
 {
     /// <summary>Prints the guards in the replay loop, around the reducers.</summary>
     public static void Emit(IndentedWriter writer, StoreModel store, KindBinding kind, Action emitReducers) =>
-        Emit(writer, store, kind, emitReducers, static _ => "break;");
+        Emit(writer, store, kind, emitReducers, _ => PlacesEmitter.Refusal(store, kind));
 
     /// <summary>Prints the member of the table that finds the guard which refuses an update; nothing for a store without guards.</summary>
     public static void EmitTableMembers(IndentedWriter writer, StoreBinding binding)
@@ -32,8 +32,9 @@ internal static class GuardEmitter
             .Line("global::Scuttlegen.ReplayContext context)")
             .Unindent()
             .Open()
-            .Line("var current = state;")
-            .Open("switch (entry.Kind)");
+            .Line("var current = state;");
+        PlacesEmitter.EmitOffer(writer, binding.Store);
+        writer.Open("switch (entry.Kind)");
         for (var i = 0; i < kinds.Count; i++)
         {
             if (kinds[i].Hooks.Guards.Count == 0) continue;

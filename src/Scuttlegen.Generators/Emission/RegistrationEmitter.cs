@@ -6,55 +6,33 @@ namespace Scuttlegen.Generators.Emission;
 internal static class RegistrationEmitter
 {
     private const string Services = "global::Microsoft.Extensions.DependencyInjection.IServiceCollection";
-    private const string Descriptors =
-        "global::System.Collections.Generic.IList<global::Microsoft.Extensions.DependencyInjection.ServiceDescriptor>";
-
     private const string Options = "global::Scuttlegen.StoreOptions";
 
     private static readonly Form WithServices = new(
-        Receiver: Services,
         Parameter: $"global::System.Func<global::System.IServiceProvider, {Options}, {Options}>? configure = null",
         Purpose: "Sets the options. It can use the application's services.",
-        ServicesArgument: "services",
         ConfigureArgument: "configure");
 
     private static readonly Form Short = new(
-        Receiver: Descriptors,
-        Parameter: $"global::System.Func<{Options}, {Options}>? configure",
+        Parameter: $"global::System.Func<{Options}, {Options}> configure",
         Purpose: "Sets the options, as in <c>OpenAsync</c>.",
-        ServicesArgument: $"({Services})services",
         ConfigureArgument: "configure is null ? null : (_, options) => configure(options)");
 
     public static string Emit(RegistrationModel store)
     {
         var writer = Boilerplate.BeginFile("");
         if (store.Namespace.Length > 0) writer.Open($"namespace {store.Namespace}");
-        OpenClass(writer, store, store.Name + "ServiceCollectionExtensions");
+        writer.Line($"/// <summary>Registers {CrefOf(store)} for dependency injection.</summary>")
+            .Line(Boilerplate.GeneratedFor(store.Marks))
+            .Open($"{(store.IsPublic ? "public" : "internal")} static class {store.Name}ServiceCollectionExtensions");
         EmitMethod(writer, store, WithServices, isKeyed: false);
+        EmitMethod(writer.Line(), store, Short, isKeyed: false);
         EmitMethod(writer.Line(), store, WithServices, isKeyed: true);
+        EmitMethod(writer.Line(), store, Short, isKeyed: true);
         writer.Close();
         if (store.Namespace.Length > 0) writer.Close();
-
-        EmitShortForms(writer.Line(), store);
         return writer.ToString();
     }
-
-    /// <summary>
-    /// These overloads must take no call from another method, also in projects that the generator does not see. The compiler searches the
-    /// package's import last, and there it prefers any method of <c>IServiceCollection</c> to one of a list.
-    /// </summary>
-    private static void EmitShortForms(IndentedWriter writer, RegistrationModel store)
-    {
-        OpenClass(writer.Open("namespace Scuttlegen.Extensions"), store, store.ShortFormClass);
-        if (!store.HasOwnShortForm) EmitMethod(writer, store, Short, isKeyed: false);
-        if (!store.HasOwnKeyedShortForm) EmitMethod(writer.Line(), store, Short, isKeyed: true);
-        writer.Close().Close();
-    }
-
-    private static void OpenClass(IndentedWriter writer, RegistrationModel store, string name) => writer
-        .Line($"/// <summary>Registers {CrefOf(store)} for dependency injection.</summary>")
-        .Line(Boilerplate.GeneratedFor(store.Marks))
-        .Open($"{(store.IsPublic ? "public" : "internal")} static class {name}");
 
     private static void EmitMethod(IndentedWriter writer, RegistrationModel store, Form form, bool isKeyed)
     {
@@ -68,12 +46,12 @@ internal static class RegistrationEmitter
             .Line("/// <returns><paramref name=\"services\"/>.</returns>")
             .Line($"public static {Services} {(isKeyed ? "AddKeyed" : "Add")}{store.Name}(")
             .Indent()
-            .Line($"this {form.Receiver} services,");
+            .Line($"this {Services} services,");
         if (isKeyed) writer.Line("object serviceKey,");
         writer.Line($"{form.Parameter}) =>")
             .Line($"global::Scuttlegen.Runtime.StoreServiceCollectionExtensions.AddGossipStore<{store.Type}>(")
             .Indent()
-            .Line($"{form.ServicesArgument}, {key}, {form.ConfigureArgument}, {store.Type}.OpenAsync);")
+            .Line($"services, {key}, {form.ConfigureArgument}, {store.Type}.OpenAsync);")
             .Unindent()
             .Unindent();
     }
@@ -88,5 +66,5 @@ internal static class RegistrationEmitter
     private static string CrefOf(RegistrationModel store) => $"<see cref=\"{store.Type}\"/>";
 
     /// <summary>The texts in which two overloads differ.</summary>
-    private sealed record Form(string Receiver, string Parameter, string Purpose, string ServicesArgument, string ConfigureArgument);
+    private sealed record Form(string Parameter, string Purpose, string ConfigureArgument);
 }

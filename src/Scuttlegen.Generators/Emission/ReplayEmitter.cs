@@ -67,8 +67,9 @@ internal static class ReplayEmitter
             .Open()
             .Line("for (; (uint)at < (uint)entries.Length; at++)")
             .Open()
-            .Line("ref readonly var entry = ref entries[at];")
-            .Open("switch (entry.Kind)");
+            .Line("ref readonly var entry = ref entries[at];");
+        PlacesEmitter.EmitOffer(writer, binding.Store);
+        writer.Open("switch (entry.Kind)");
         var kinds = binding.AllKinds;
         for (var kind = 0; kind < kinds.Count; kind++) EmitKind(writer, binding.Store, kinds[kind], kind, isSelective);
         writer.Close()
@@ -92,6 +93,7 @@ internal static class ReplayEmitter
         if (isSelective) writer.Line(writes == 0 ? "if (!isWhole) break;" : $"if ((slices & {SliceEmitter.Set(writes)}) == 0) break;");
         writer.Line($"var action = {TodaysAction(kind)};");
         GuardEmitter.Emit(writer, store, kind, () => EmitReducers(writer, store, kind, isSelective));
+        PlacesEmitter.EmitBeginning(writer, store, kind);
         writer.Line("break;").Close();
     }
 

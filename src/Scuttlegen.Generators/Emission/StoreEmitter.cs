@@ -2,7 +2,7 @@ using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Emission;
 
-/// <summary>Prints a store: how it is opened, its methods for each action, and its replay table.</summary>
+/// <summary>Prints a store: how it is opened, its dispatch methods, and its replay table.</summary>
 internal static class StoreEmitter
 {
     private const string Options = "global::Scuttlegen.StoreOptions";
@@ -12,11 +12,10 @@ internal static class StoreEmitter
     public static string Emit(StoreBinding binding)
     {
         var store = binding.Store;
-        var interfaces = TableSource(store) + GenericDispatchEmitter.InterfacesOf(binding);
+        var interfaces = TableSource(store) + DispatchEmitter.InterfacesOf(binding);
         var writer = Boilerplate.Begin(store.Declaration, $"global::Scuttlegen.Store<{store.State.Name}>, {interfaces}");
         EmitOpening(writer, store);
-        DispatchEmitter.Emit(writer, binding);
-        GenericDispatchEmitter.EmitMembers(writer, binding);
+        DispatchEmitter.EmitMembers(writer, binding);
         writer.Line();
         TableEmitter.Emit(writer, binding);
         return Boilerplate.End(writer, store.Declaration);

@@ -33,6 +33,7 @@ internal static class TableEmitter
             .Line();
         VersionEmitter.EmitTableMembers(writer, binding);
         if (store.OrdersByClock) writer.Line("public override bool OrdersByClock => true;").Line();
+        if (store.NamedOrder is null) writer.Line("public override bool HasDefaultOrder => true;").Line();
         writer
             .Line($"public override {ImmutableArray}<global::System.Guid> CodeVersions {{ get; }} = {ImmutableArray}.Create<global::System.Guid>(")
             .Indent();
@@ -63,8 +64,9 @@ internal static class TableEmitter
         SliceEmitter.EmitAreIdentical(writer, binding);
         StateEmitter.EmitTableMembers(writer, binding);
         AuthorityEmitter.EmitTableMembers(writer, binding);
+        PlacesEmitter.EmitTableMembers(writer, binding);
         EmitEditedTables(writer, store);
-        EmitRuleMessages(writer, store);
+        new ValidationEmitter(writer, binding).Emit();
         MirrorEmitter.Emit(writer, binding);
         if (binding.Store.Access is { } access)
         {
@@ -117,15 +119,6 @@ internal static class TableEmitter
         }
 
         writer.Line("return null;").Close();
-    }
-
-    private static void EmitRuleMessages(IndentedWriter writer, StoreModel store)
-    {
-        var messages = store.Tables.Select(static table => table.CheckedRow).OfType<string>().Distinct()
-            .Select(static row => $"rule.GetMessage<{row}>()").ToList();
-        if (messages.Count == 0) return;
-        writer.Line()
-            .Line($"public override string? MessageOf({Tables.TableTypes.InCode}BrokenRule rule) => {string.Join(" ?? ", messages)};");
     }
 
     private static string Exactness(EquatableArray<KindBinding> kinds)

@@ -28,8 +28,11 @@ internal static class ActionExtractor
         return new ActionModel(
             new ActionFacts(
                 TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
-                layout.RoundTripsExactly, root.Layout, TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
-                Rights: Rights.Of(action, compilation), HasMutableParts: MutableParts.AreIn(action, layout)),
+                IsExact(layout), root.Layout, TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
+                Rights: Rights.Of(action, compilation), HasMutableParts: MutableParts.AreIn(action, layout))
+            {
+                Validation = IsRecorded(action) ? new ActionValidation(action, compilation, problems).Read() : default,
+            },
             TypeNames.Declaration(action),
             UnusedMemberName(action, "GossipCodec"),
             layout.IsRecursive,
@@ -41,6 +44,8 @@ internal static class ActionExtractor
             IsReason: Attributes.Find(action, Attributes.Reason) is not null,
             RecordedLayout: IsRecorded(action) ? RecordedLayout.Of(action, root.Model, layout, compilation) : null);
     }
+
+    private static bool IsExact(LayoutExtractor layout) => layout.RoundTripsExactly && !layout.ReadingMayThrow;
 
     // Presence and reasons are not in the log, and Scuttlegen keeps the bytes of its own actions.
     private static bool IsRecorded(INamedTypeSymbol type) =>
@@ -65,15 +70,16 @@ internal static class ActionExtractor
         var edit = TableTypes.IsEdit(action) ? root?.Model : null;
         return new ActionFacts(
             TypeNames.InCode(action), TypeNames.Short(action), kind, action.IsValueType, TypeNames.IsPublic(action),
-            root is not null && layout.RoundTripsExactly, root?.Layout ?? "?", TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
+            root is not null && IsExact(layout), root?.Layout ?? "?", TypeNames.Assembly(action), Supertypes: Supertypes(action), Marks: CompilerMarks.Of(action),
             Rights: Rights.Of(action, compilation), HasMutableParts: root is null || MutableParts.AreIn(action, layout))
         {
             LayoutOfEdit = edit is null ? null : RecordedLayout.Of(action, edit, layout, compilation),
+            Validation = IsRecorded(action) ? new ActionValidation(action, compilation, Problems.Ignored).Read() : default,
         };
     }
 
     /// <summary>The facts of an action that never leaves its peer, or <see langword="null"/> after what is wrong with it was reported.</summary>
-    public static ActionFacts? ExtractLocal(INamedTypeSymbol action, Problems problems)
+    public static ActionFacts? ExtractLocal(INamedTypeSymbol action, Compilation compilation, Problems problems)
     {
         var reason = action switch
         {
@@ -88,7 +94,10 @@ internal static class ActionExtractor
         if (reason is not null) problems.Add(Descriptors.UnsupportedAction, action.Locations.FirstOrDefault(), action.Name, reason);
         return reason is not null || !TypeNames.IsNamed(action) ? null : new ActionFacts(
             TypeNames.InCode(action), TypeNames.Short(action), TypeNames.InText(action), action.IsValueType, TypeNames.IsPublic(action),
-            RoundTripsExactly: true, Layout: "", TypeNames.Assembly(action), IsLocal: true, Marks: CompilerMarks.Of(action));
+            RoundTripsExactly: true, Layout: "", TypeNames.Assembly(action), IsLocal: true, Marks: CompilerMarks.Of(action))
+        {
+            Validation = new ActionValidation(action, compilation, problems).ReadOwn(),
+        };
     }
 
     // What every record or every action is, no guard means.

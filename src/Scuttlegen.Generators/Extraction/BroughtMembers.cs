@@ -28,7 +28,7 @@ internal static class BroughtMembers
 
         return new BroughtMethods(
             reducers.OrderBy(reducer => reducer.StableName, StringComparer.Ordinal).ThenBy(reducer => reducer.ActionType, StringComparer.Ordinal).ToEquatableArray(),
-            guards.OrderBy(guard => guard.StableName, StringComparer.Ordinal).ThenBy(guard => guard.ActionType, StringComparer.Ordinal).ToEquatableArray());
+            guards.OrderBy(guard => guard.DeclaringType.Name, StringComparer.Ordinal).ToEquatableArray());
     }
 
     /// <summary>Whether the method, a reducer or a guard, comes along with the type that it stands in.</summary>

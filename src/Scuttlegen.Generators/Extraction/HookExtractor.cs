@@ -46,7 +46,7 @@ internal static class HookExtractor
     /// <summary>The facts of the genesis, and of an action that is local, or declared in another assembly; others come from their own models.</summary>
     public static ActionFacts? KnownFacts(INamedTypeSymbol action, Compilation compilation) =>
         IsGenesis(action) ? ActionFacts.Genesis
-        : IsLocal(action) ? ActionExtractor.ExtractLocal(action, Problems.Ignored)
+        : IsLocal(action) ? ActionExtractor.ExtractLocal(action, compilation, Problems.Ignored)
         : SymbolEqualityComparer.Default.Equals(action.ContainingAssembly, compilation.Assembly) ? null
         : ActionExtractor.ExtractExternal(action, compilation);
 

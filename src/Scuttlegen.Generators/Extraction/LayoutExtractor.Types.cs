@@ -271,6 +271,7 @@ internal sealed partial class LayoutExtractor
         nested._open.UnionWith(_open);
         if (!ActionExtractor.IsValid(type) || nested.ExtractRoot() is not { } root) return null;
         RoundTripsExactly &= nested.RoundTripsExactly;
+        ReadingMayThrow |= nested.ReadingMayThrow;
         IsRecursive |= nested.IsRecursive;
         return TypeNames.InText(type) + root.Layout;
     }

@@ -53,6 +53,9 @@ internal sealed partial class LayoutExtractor(
 
     public bool RoundTripsExactly { get; private set; } = true;
 
+    /// <summary>Whether reading an action runs code of the user that may throw.</summary>
+    public bool ReadingMayThrow { get; private set; }
+
     public bool IsRecursive { get; private set; }
 
     /// <summary>Whether a type takes a member as another type than it gives it back, and so perhaps another value.</summary>
@@ -98,6 +101,7 @@ internal sealed partial class LayoutExtractor(
 
         var shape = ObjectShape.Of(type, _within, compilation, _allMembers);
         Shapes.Add((type, shape));
+        if (store is null && CreationCode.MayThrow(type, shape, new SourceView(compilation.Assembly))) ReadingMayThrow = true;
 
         // An action of another assembly may have members with private setters, which this build does not see.
         if (shape.Rules != MemberRules.Basic || MetadataFields.HidesMembers(type, shape.Members)) RoundTripsExactly = false;
@@ -216,7 +220,8 @@ internal sealed partial class LayoutExtractor(
             var symbol = SymbolEqualityComparer.Default.Equals(type, root) ? data.Field.Symbol : null;
             problems.AddForType(
                 Descriptors.UnsentData, symbol?.Locations.FirstOrDefault(l => l.IsInSource) ?? LocationOfMember(), type, cause: null,
-                _path.Length == 0 ? data.Field.DisplayName : _path + "." + data.Field.DisplayName, data.Fault.Reason, data.Fault.WayOut);
+                _path.Length == 0 ? data.Field.DisplayName : _path + "." + data.Field.DisplayName, data.Fault.Reason,
+                AdviceText.WithImports(data.Fault.WayOut));
         }
 
         return true;
@@ -287,7 +292,7 @@ internal sealed partial class LayoutExtractor(
         if (_isCodecAdvised) return;
         problems.AddForType(
             MemberRule, LocationOfMember(), type, cause is not null && new SourceView(compilation.Assembly).Shows(cause) ? cause : null,
-            _path.Length > 0 ? _path : TypeNames.Short(root), TypeNames.Short(type), reason, wayOut);
+            _path.Length > 0 ? _path : TypeNames.Short(root), TypeNames.Short(type), reason, AdviceText.WithImports(wayOut));
     }
 
     private void Fail(DiagnosticDescriptor rule, Location? location, params object?[] arguments)

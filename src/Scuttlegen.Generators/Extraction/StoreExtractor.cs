@@ -24,14 +24,10 @@ internal static class StoreExtractor
             ?? (VersionOf(attribute) > VersionRange.Latest
                 ? $"its Version is {VersionOf(attribute)}; the last version is {VersionRange.Latest}, so count up by 1"
                 : null)
-            ?? (attribute.Named("AllRulesSince") is int since && (since < 0 || since > VersionOf(attribute))
-                ? $"its AllRulesSince is {since}, which is not a version that it has reached; raise the Version"
-                : null)
+            ?? FindUnreachedVersion(attribute, "AllRulesSince")
+            ?? FindUnreachedVersion(attribute, "KeepsPlacesSince")
             ?? (attribute.Named("AllMembersSince") is int whole && (whole < 0 || whole > Math.Max(StateVersionOf(attribute), 1))
                 ? $"its AllMembersSince is {whole}, which is not a version that its state has reached; raise the StateVersion"
-                : null)
-            ?? (attribute.Named("GenericDispatch") is true && !TypeNames.IsInternal(store)
-                ? "GenericDispatch adds extension methods, which cannot reach it; make it, and the types around it, internal or public"
                 : null);
         if (reason is not null) problems.Add(Descriptors.UnsupportedStore, store.Locations.FirstOrDefault(), store.Name, reason);
         if (!ActionExtractor.IsPartial(store, "store", problems) || reason is not null) return null;
@@ -78,10 +74,19 @@ internal static class StoreExtractor
             stateCodec is null ? 0 : stateVersion,
             stateCodec is null ? [] : migrations,
             HasAuthority: attribute.Named("HasAuthority") is true,
-            OrdersByClock: attribute.Named("OrdersByClock") is true,
+            NamedOrder: attribute.Named("OrdersByClock") as bool?,
             RequiresRights: attribute.Named("RequireRights") is true,
             AllRulesSince: attribute.Named("AllRulesSince") is int first and > 0 ? first : attribute.Named("HasAuthority") is true ? 1 : 0,
-            DispatchClass: attribute.Named("GenericDispatch") is true ? DispatchClassOf(store) : null);
+            KeepsPlacesSince: attribute.Named("KeepsPlacesSince") as int? ?? 0,
+            DispatchClass: TypeNames.IsInternal(store) ? DispatchClassOf(store) : null);
+        if (model is { KeepsPlacesSince: > 0, Access: null })
+        {
+            problems.Add(
+                Descriptors.UnsupportedStore, store.Locations.FirstOrDefault(), store.Name,
+                "it has KeepsPlacesSince, and its state has no AccessControl to keep the places in; add one, or remove KeepsPlacesSince");
+            return null;
+        }
+
         return StoreTables.AddTo(model, StoreSymbols.SlicesOf(state, store, compilation), compilation, problems);
     }
 
@@ -89,6 +94,11 @@ internal static class StoreExtractor
         FormattableString.Invariant($"{store.Name}Dispatch{StableHash.Fnv1A(TypeNames.Metadata(store)):X8}");
 
     private static int VersionOf(AttributeData attribute) => attribute.Named("Version") is int version ? version : 1;
+
+    private static string? FindUnreachedVersion(AttributeData attribute, string name) =>
+        attribute.Named(name) is int since && (since < 0 || since > VersionOf(attribute))
+            ? $"its {name} is {since}, which is not a version that it has reached; raise the Version"
+            : null;
 
     private static int StateVersionOf(AttributeData attribute) =>
         attribute.Named("StateVersion") is int version ? version : 0;
@@ -134,8 +144,18 @@ internal static class StoreExtractor
         from name in Binding.OwnMembers.GeneratedMethods
         from member in store.GetMembers(name)
         where !member.DeclaringSyntaxReferences.Any(IsGenerated)
-        where member is not IMethodSymbol { Arity: > 0 }
-        select (new OwnMember(name, member is IMethodSymbol method ? method.Parameters.Select(p => TypeNames.InSignature(p.Type)).ToEquatableArray() : null), member);
+        where member is not IMethodSymbol { Arity: > 1 }
+        select (new OwnMember(name, member is IMethodSymbol method ? SignatureOf(method) : null), member);
+
+    private static EquatableArray<string> SignatureOf(IMethodSymbol method) => method.Parameters
+        .Select(parameter => parameter.Type switch
+        {
+            ITypeParameterSymbol => Binding.OwnMembers.AnyAction,
+            INamedTypeSymbol { Name: "Func", TypeArguments: [var state, ITypeParameterSymbol] } =>
+                $"global::System.Func<{TypeNames.InSignature(state)}, {Binding.OwnMembers.AnyAction}>",
+            var type => TypeNames.InSignature(type),
+        })
+        .ToEquatableArray();
 
     private static bool DeclaresConstructor(INamedTypeSymbol store) => store.InstanceConstructors.Any(c =>
         c.DeclaringSyntaxReferences.Any(r => !IsGenerated(r) && r.GetSyntax() is ConstructorDeclarationSyntax or ClassDeclarationSyntax { ParameterList: not null }));

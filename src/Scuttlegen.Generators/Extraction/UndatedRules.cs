@@ -18,6 +18,6 @@ internal static class UndatedRules
         + FormattableString.Invariant($"if it has stored updates, set Version = {store.Version + 1}, AllRulesSince = {store.Version + 1}");
 
     public static Diagnostic Describe(StoreModel store, Location? location, string attribute, string owner) => Diagnostic.Create(
-        Descriptors.UndatedRule, location, ImmutableDictionary<string, string?>.Empty.Add(StoreProperty, store.Type),
+        Descriptors.UncheckedValidation, location, ImmutableDictionary<string, string?>.Empty.Add(StoreProperty, store.Type),
         $"[{attribute}]", owner, ReasonIn(store), AdviceFor(store));
 }

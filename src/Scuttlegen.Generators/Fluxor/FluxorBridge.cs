@@ -57,7 +57,7 @@ internal sealed class FluxorBridge<TStore, [DynamicallyAccessedMembers(Dynamical
         {
             var gossiped = (IGossipAction)action;
             if (!_opening.IsCompleted) throw new InvalidOperationException($"{typeof(TStore).Name} was replaced, and is not open yet.");
-            StoreGroupExtensions.Dispatch(_opening.GetAwaiter().GetResult(), new[] { gossiped });
+            _opening.GetAwaiter().GetResult().Dispatch(new[] { gossiped });
         }
         else if (_actions.FirstOrDefault(type => type.IsInstanceOfType(action)) is { } reduced)
         {

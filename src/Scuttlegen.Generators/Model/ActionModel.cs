@@ -6,7 +6,9 @@ namespace Scuttlegen.Generators.Model;
 /// <param name="IsLocal">Whether it never leaves its peer: it has no codec, and its kind serves only messages and draws.</param>
 /// <param name="Supertypes">The base types and interfaces that are nobody else's but its authors', in ordinal order: a guard of one of them judges it.</param>
 /// <param name="Marks">The attributes that generated members which take it must repeat.</param>
-/// <param name="RoundTripsExactly">Whether no reducer can tell a decoded action from the original, and nobody else can mutate it.</param>
+/// <param name="RoundTripsExactly">
+/// Whether decoding cannot fail, no reducer can tell a decoded action from the original, and nobody else can mutate it.
+/// </param>
 internal sealed record ActionFacts(
     string Type, string ShortName, string Kind, bool IsValueType, bool IsPublic, bool RoundTripsExactly, string Layout, AssemblyFact Assembly, bool IsLocal = false,
     EquatableArray<string> Supertypes = default, EquatableArray<string> Marks = default, EquatableArray<RightModel> Rights = default,
@@ -19,6 +21,9 @@ internal sealed record ActionFacts(
         "global::Scuttlegen.Genesis", "Genesis", GenesisKind, IsValueType: false, IsPublic: true, RoundTripsExactly: true, Layout: "", new AssemblyFact("Scuttlegen.Runtime", IsPlatform: false));
 
     public bool IsGenesis => Kind == GenesisKind;
+
+    /// <summary>The types whose validation attributes a new action must meet, its own first.</summary>
+    public EquatableArray<ValidatedType> Validation { get; init; }
 
     /// <summary>The layout that storages record, if it is an edit of a table. Other actions have that in their generated code.</summary>
     public string? LayoutOfEdit { get; init; }

@@ -34,7 +34,10 @@ internal sealed record GuardModel(
     /// <summary>Whether it compares the states <c>before</c> and <c>result</c>, after the reducers have run.</summary>
     public bool IsOnResult { get; init; }
 
-    /// <summary>A guard of a slice that has no method. Guards run in the order of their names, so it precedes those of the user.</summary>
+    /// <summary>Whether it is generated, or checks a role.</summary>
+    public bool IsBuiltIn => Refusal is not null || DeclaringType.Name == StoreModel.AccessControl;
+
+    /// <summary>A guard of a slice that has no method.</summary>
     public static GuardModel Generated(string name, SliceModel slice, string action, string refusal) => new(
         "check " + name, CallTarget: "", name, slice.Type, AcceptsNullState: true, action, IsWide: false, KnownAction: null, slice.Name,
         TakesContext: false, KeptDraws: default, VersionRange.All, ReadsVersion: false, Reads: null, CodeHash: "", slice.Type)
@@ -79,7 +82,7 @@ internal sealed record HookModel(
 /// <summary>The guards, hooks and upcasts of a compilation.</summary>
 internal sealed record HookSet(EquatableArray<GuardModel> Guards, EquatableArray<HookModel> Hooks, EquatableArray<UpcastModel> Upcasts);
 
-/// <summary>What guards one kind and hangs on it, each in ordinal order.</summary>
+/// <summary>What guards one kind and hangs on it, each in the order of the calls.</summary>
 internal sealed record KindHooks(
     EquatableArray<GuardBinding> Guards, EquatableArray<HookModel> Verifiers, HookModel? Signer, EquatableArray<HookModel> Admissions)
 {

@@ -57,9 +57,10 @@ internal sealed record TypeFact(string Name, string DisplayName, string ShortNam
 /// <param name="StateVersion">The version of the state's layout; 0 if that is not tracked.</param>
 /// <param name="Migrations">The earlier versions that can be read, in ascending order.</param>
 /// <param name="HasAuthority">Whether one peer confirms the order of the updates.</param>
-/// <param name="OrdersByClock">Whether logical times follow the clock by milliseconds.</param>
+/// <param name="NamedOrder">The value that the attribute gives <c>OrdersByClock</c>, if it gives one.</param>
 /// <param name="AllRulesSince">The first version that enforces the rights and rules which Scuttlegen 0.4.0 missed; 0 if unset.</param>
-/// <param name="DispatchClass">The class of its generic dispatch methods; <see langword="null"/> if each action has overloads.</param>
+/// <param name="KeepsPlacesSince">The first version whose refused edits leave their places in the state; 0 if unset.</param>
+/// <param name="DispatchClass">The class of its extension methods; <see langword="null"/> if none could name the store.</param>
 internal sealed record StoreModel(
     DeclarationModel Declaration,
     string Type,
@@ -86,13 +87,24 @@ internal sealed record StoreModel(
     int StateVersion,
     EquatableArray<MigrationModel> Migrations,
     bool HasAuthority,
-    bool OrdersByClock,
+    bool? NamedOrder,
     bool RequiresRights,
     int AllRulesSince,
+    int KeepsPlacesSince,
     string? DispatchClass,
     EquatableArray<TableModel> Tables = default)
 {
-    private const string AccessControl = "global::Scuttlegen.AccessControl";
+    public const string AccessControl = "global::Scuttlegen.AccessControl";
+
+    /// <summary>Whether logical times follow the clock by milliseconds.</summary>
+    public bool OrdersByClock => NamedOrder ?? !HasAuthority;
+
+    /// <summary>Whether a refusal of an action can change the state. An authority keeps the places itself.</summary>
+    public bool KeepsPlacesOf(ActionFacts action) =>
+        KeepsPlacesSince > 0 && !HasAuthority && action is { MayHoldEdit: true, IsLocal: false };
+
+    /// <summary>Whether a reducer changes roles, so that the edits of older versions must keep their places after it.</summary>
+    public bool BeginsKeepingPlacesAt(ReducerModel reducer) => KeepsPlacesSince > 1 && !HasAuthority && reducer.State.Name == AccessControl;
 
     /// <summary>The slice that says who may write, if the state has one.</summary>
     public SliceModel? Access => Slices.FirstOrDefault(static slice => slice.Type.Name == AccessControl);
@@ -121,17 +133,7 @@ internal sealed record OwnMember(string Name, EquatableArray<string>? Parameters
 /// <param name="Name">What is added to <c>Add</c>; no other store of the namespace has it.</param>
 /// <param name="Marks">The attributes that it repeats of the store.</param>
 internal sealed record RegistrationModel(
-    string HintName, string Namespace, string Type, string Name, bool IsPublic, EquatableArray<string> Marks)
-{
-    /// <summary>The class of the overloads whose function takes only the options. No other store has its name.</summary>
-    public string ShortFormClass { get; init; } = "";
-
-    /// <summary>Whether the project has written its own <c>Add…</c> of that shape.</summary>
-    public bool HasOwnShortForm { get; init; }
-
-    /// <summary>Whether the project has written its own <c>AddKeyed…</c> of that shape.</summary>
-    public bool HasOwnKeyedShortForm { get; init; }
-}
+    string HintName, string Namespace, string Type, string Name, bool IsPublic, EquatableArray<string> Marks);
 
 internal enum RegistrationKind
 {
@@ -189,7 +191,14 @@ internal sealed record SliceBit(SliceModel Slice, ulong Mask);
 /// <param name="WrittenBy">The versions whose updates it is for; <see langword="null"/> if it is for all.</param>
 internal sealed record KindBinding(
     ActionFacts Action, EquatableArray<ReducerBinding> Slices, ReducerModel? Root, KindHooks Hooks, SliceFacts Facts,
-    EquatableArray<UpcastModel> Upcasts = default, WrittenBy? WrittenBy = null);
+    EquatableArray<UpcastModel> Upcasts = default, WrittenBy? WrittenBy = null)
+{
+    /// <summary>Of an old action, the one that it becomes.</summary>
+    public ActionFacts? AfterUpcasts { get; init; }
+
+    /// <summary>Of an old action, the <see cref="ActionFacts.Validation"/> of the one that it becomes.</summary>
+    public EquatableArray<ValidatedType> ValidationAfterUpcasts => AfterUpcasts?.Validation ?? default;
+}
 
 /// <summary>What a kind depends on and changes.</summary>
 /// <param name="RootWrites">The part of <paramref name="Writes"/> that its root-level reducer writes.</param>

@@ -39,7 +39,7 @@ internal static class StoreOutlineEmitter
 
         foreach (var action in incomplete.Missing)
         {
-            foreach (var method in new DispatchMethods(store, action.Type, "the action").Of(DispatchMode.Gossiped, ""))
+            foreach (var method in new DispatchMethods(store, action.Type).Of(DispatchMode.Gossiped))
                 Emit(writer, method, action.IsPublic, Reasons.Throw(reason));
         }
 
@@ -65,7 +65,7 @@ internal static class StoreOutlineEmitter
             .Line()
             .Line($"static {Runtime}.ReplayTable<{store.State}> {Runtime}.ITableSource<{store.State}>.CreateTable() => {refusal}");
 
-        var methods = new DispatchMethods(store.State, declaresCanDispatch: false, "TAction", "an action").Of(DispatchMode.Gossiped, "");
+        var methods = new DispatchMethods(store.State, declaresCanDispatch: false, "TAction").Of(DispatchMode.Gossiped);
         foreach (var method in methods.Where(method => !store.TakenNames.Contains(method.Name)))
             Emit(writer, method with { Name = method.Name + "<TAction>" }, store.IsStatePublic, refusal);
     }

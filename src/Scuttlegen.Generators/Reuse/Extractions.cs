@@ -45,7 +45,7 @@ internal sealed class Extractions<TSymbol, TModel>(string attribute, Func<TSymbo
         }
 
         var isSame = last is not null && changes.AreNone && changes.SameAtStart + changes.SameAtEnd == results.Length && results.Length == last.Results.Length;
-        return new State(facts, results, isSame ? last!.Models : Collect(results, last));
+        return new State(facts, results, isSame ? last!.Models : Collect(results, trees, last));
     }
 
     private TModel?[] Update(
@@ -132,18 +132,15 @@ internal sealed class Extractions<TSymbol, TModel>(string attribute, Func<TSymbo
         return moved;
     }
 
-    private static EquatableArray<TModel> Collect(TModel?[][] results, State? last)
+    /// <summary>The models as declared. Files are sorted by path, because machines list them in different orders.</summary>
+    private static EquatableArray<TModel> Collect(TModel?[][] results, IReadOnlyList<SyntaxTree> trees, State? last)
     {
-        var models = new List<TModel>();
-        foreach (var tree in results)
-        {
-            foreach (var model in tree)
-            {
-                if (model is not null) models.Add(model);
-            }
-        }
-
-        var array = models.ToEquatableArray();
+        var array = Enumerable.Range(0, results.Length)
+            .Where(i => results[i].Length > 0)
+            .OrderBy(i => trees[i].FilePath.Replace('\\', '/'), StringComparer.Ordinal)
+            .SelectMany(i => results[i])
+            .OfType<TModel>()
+            .ToEquatableArray();
         return last is not null && array.Equals(last.Models) ? last.Models : array;
     }
 

@@ -48,21 +48,21 @@ internal static class ContractDescriptors
         RuleIds.RenamedStore, DiagnosticSeverity.Error,
         "Released store was renamed",
         "The store \"{0}\" was released, and no store has that name any more, so its logs and its deployed peers would "
-        + "not be found: keep the name with [GossipStore(typeof(…), Name = {1})], or, if no log of it is needed, remove this line",
+        + "not be found: keep the name with [GossipStore(typeof(…), Name = {1})], or, if no log of it is needed, remove its lines",
         "The id of a store is made from its name. Without a Name in the attribute, that is the name of the class.");
 
     public static readonly DiagnosticDescriptor SwitchedOff = Create(
         RuleIds.SwitchedOff, DiagnosticSeverity.Error,
-        "Released store has a switch turned off",
-        "The store \"{0}\" was released with {1}, which cannot be switched off, because {2}: set {1} = true again",
+        "Switch of a released store has changed",
+        "The store \"{0}\" was released {1}: {2}",
         "HasAuthority and OrdersByClock change what peers write to their logs. A build without the switch cannot go on from such a log.");
 
     public static readonly DiagnosticDescriptor GrownKey = Create(
-        RuleIds.GrownKey, DiagnosticSeverity.Warning,
+        RuleIds.GrownKey, DiagnosticSeverity.Error,
         "Element or key of a CRDT gains a member",
         "'{0}' is appended to '{1}', which {2} identifies by all its bytes, so stored removals and those of deployed peers miss each "
         + "element or key in which it is set: leave '{1}' as it was shipped and keep '{0}' in a map beside it, keyed by an id; or, if no "
-        + "such removal can meet another value than its default, suppress this warning at the member",
+        + "such removal can meet another value than its default, suppress this error at the member",
         "A stored removal lacks the new member, so it names the value with the default. Removed elements then return at the next replay.");
 
     private static DiagnosticDescriptor Create(string id, DiagnosticSeverity severity, string title, string message, string description) =>

@@ -23,7 +23,7 @@ internal static partial class Descriptors
         "'{0}' may not be read back as it was: the build cannot see {1}",
         "A build sees neither the code nor the private fields of another project. Stores check such actions and states at run time.");
 
-    public static readonly DiagnosticDescriptor SkippedConstructor = Warning(
+    public static readonly DiagnosticDescriptor SkippedConstructor = Error(
         RuleIds.SkippedConstructor, Wire,
         "Record of another project loses its defaults or its order",
         "'{0}' of another project is read without its primary constructor, so {1}; {2}",

@@ -20,7 +20,7 @@ internal static partial class Descriptors
         "What a reducer or guard draws from its ReplayContext is seeded by the names of its type and method, of the kind, and of the slice. "
         + "Logs hold what was done to the ids that were drawn so.");
 
-    public static readonly DiagnosticDescriptor SharedKind = Warning(
+    public static readonly DiagnosticDescriptor SharedKind = Error(
         RuleIds.SharedKind, Wire,
         "Two actions of a project have the same kind",
         "'{0}' and '{1}' share the kind \"{2}\", but the wire contract describes only '{1}': "
@@ -28,21 +28,21 @@ internal static partial class Descriptors
         "Actions of different stores may have one kind. "
         + "The wire contract holds one line for each kind, so it can watch over only one of two layouts.");
 
-    public static readonly DiagnosticDescriptor SharedDrawName = BuildWarning(
+    public static readonly DiagnosticDescriptor SharedDrawName = BuildError(
         RuleIds.SharedDrawName,
         "Two methods draw the same random values",
         "{0} and {1} both draw from the name {2} for \"{3}\", so they get the same ids and random values; "
-        + "give a draw that is not released another name, or suppress this warning if both are released",
+        + "give a draw that is not released another name, or suppress this error if both are released",
         "A named draw depends on the update and the name, and not on the method that makes it.");
 
-    public static readonly DiagnosticDescriptor ChangedDraws = BuildWarning(
+    public static readonly DiagnosticDescriptor ChangedDraws = BuildError(
         RuleIds.ChangedDraws,
         "Released ids or random values change",
         "Logged updates of \"{1}\" get other ids or random values from the draws {0}: {2}; {3}; "
         + "or, if the values stay or no log depends on them, remove line {4} of WireContract.Shipped.txt",
         "The value of a draw depends on the earlier draws of the same name. If an id changes, the logged edits of its item are lost.");
 
-    private static DiagnosticDescriptor BuildWarning(string id, string title, string message, string description) =>
-        new(id, title, message, Wire, DiagnosticSeverity.Warning, isEnabledByDefault: true, description,
+    private static DiagnosticDescriptor BuildError(string id, string title, string message, string description) =>
+        new(id, title, message, Wire, DiagnosticSeverity.Error, isEnabledByDefault: true, description,
             $"{SourceLinks.Files}docs/rules/{id}.md", WellKnownDiagnosticTags.CompilationEnd);
 }

@@ -9,10 +9,10 @@ internal static partial class Descriptors
         RuleIds.UnreducedDispatch, Usage,
         "No reducer takes the dispatched action",
         "No reducer of '{0}' takes '{1}': {2}",
-        "A store dispatches only the actions that its reducers take. This rule explains the compiler's error at the same call.");
+        "A store dispatches only the actions that its reducers take. Outside of its class, the compiler reports the call too.");
 
-    public static readonly DiagnosticDescriptor UnmarkedMethod = Create(
-        RuleIds.UnmarkedMethod, Usage, DiagnosticSeverity.Info,
+    public static readonly DiagnosticDescriptor UnmarkedMethod = Error(
+        RuleIds.UnmarkedMethod, Usage,
         "Method lacks [Reducer] or [Guard]",
         "No store calls '{0}' for '{1}', because it is not marked: add [{2}]",
         "The method has the signature of a reducer or a guard, and no code of the project uses it.");

@@ -5,17 +5,17 @@ namespace Scuttlegen.Generators.Rules;
 /// <summary>Rules on the elements, keys and values of CRDTs.</summary>
 internal static partial class Descriptors
 {
-    public static readonly DiagnosticDescriptor UnsupportedValue = Warning(
+    public static readonly DiagnosticDescriptor UnsupportedValue = Error(
         RuleIds.UnsupportedValue, Wire,
         "CRDT cannot hold values of this type",
         "Updates that put '{0}' into this CRDT will fail: {1}",
         "CRDTs compare and store values by their bytes. The build generates no codec that would lose data, or differ between projects.");
 
     /// <summary>The reason of <see cref="UnsupportedValue"/>, if a part of the type has no layout.</summary>
-    public static readonly DiagnosticDescriptor UnsupportedValuePart = Warning(
+    public static readonly DiagnosticDescriptor UnsupportedValuePart = Error(
         RuleIds.UnsupportedValue, Wire, "CRDT cannot hold values of this type", "'{0}' ({1}) cannot be serialized, because {2}; {3}", "");
 
-    public static readonly DiagnosticDescriptor MutableValue = Warning(
+    public static readonly DiagnosticDescriptor MutableValue = Error(
         RuleIds.MutableValue, Wire,
         "Value of a CRDT is mutable",
         "A '{0}' in this CRDT can change on one peer alone: {1}",

@@ -5,14 +5,14 @@ namespace Scuttlegen.Generators.Rules;
 /// <content>Rules of reducing that begin and end with versions of an application.</content>
 internal static partial class Descriptors
 {
-    public static readonly DiagnosticDescriptor VersionGap = Warning(
+    public static readonly DiagnosticDescriptor VersionGap = Error(
         RuleIds.VersionGap, Usage,
         "A version has no reducer for an action",
         "No reducer takes '{0}' {1}, so such updates change {2}: correct Since or Until of '{3}', or write a reducer for them",
         "Each update is reduced by the methods of the version that wrote it. Since and Until say which versions these are. "
         + "An update of a version between them has no effect.");
 
-    public static readonly DiagnosticDescriptor NotYetBegun = Warning(
+    public static readonly DiagnosticDescriptor NotYetBegun = Error(
         RuleIds.NotYetBegun, Usage,
         "Rule begins with a version that the store has not reached",
         "'{0}' begins with version {1}, but '{2}' writes version {3}, so it does not apply to this build's updates: "
@@ -27,7 +27,7 @@ internal static partial class Descriptors
         "Generated code calls an upcast, TNew Method(TOld action), before it reduces an old action. "
         + "Each old action has one upcast, and in the end they lead to an action that is reduced.");
 
-    public static readonly DiagnosticDescriptor DrawsDiffer = Warning(
+    public static readonly DiagnosticDescriptor DrawsDiffer = Error(
         RuleIds.DrawsDiffer, Usage,
         "Versions of a reducer draw under different names",
         "'{0}' takes the place of '{1}', but draws other ids, so an update would have one id before a peer's upgrade and another after "

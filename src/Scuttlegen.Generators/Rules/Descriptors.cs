@@ -100,7 +100,7 @@ internal static partial class Descriptors
         "'{0}' is marked with both [GossipAction] and [LocalAction]: remove one of them",
         "A gossiped action is reduced on every peer, a local one on this peer alone.");
 
-    public static readonly DiagnosticDescriptor MisplacedLocalSlice = Warning(
+    public static readonly DiagnosticDescriptor MisplacedLocalSlice = Error(
         RuleIds.MisplacedLocalSlice, Usage,
         "Invalid local slice",
         "[LocalSlice] has no effect on '{0}', which is not a settable public property of a store's root state: move it there",
@@ -143,7 +143,7 @@ internal static partial class Descriptors
         "The union '{0}', which the member '{1}' holds, cannot be serialized: {2}; {3}",
         "A union is serialized as the index of its case and the case's value. So it needs a fixed list of sealed cases.");
 
-    public static readonly DiagnosticDescriptor StateWithoutCanonicalForm = Warning(
+    public static readonly DiagnosticDescriptor StateWithoutCanonicalForm = Error(
         RuleIds.StateWithoutCanonicalForm, State,
         "State has no canonical form",
         "'{0}' of type '{1}' has no canonical form, so peers do not compare their states and divergence goes unseen: {2}; {3}",
@@ -170,9 +170,9 @@ internal static partial class Descriptors
     private static DiagnosticDescriptor Error(string id, string category, string title, string message, string description) =>
         Create(id, category, DiagnosticSeverity.Error, title, message, description);
 
-    /// <summary>A case of a rule that is an error, and may have a message of its own.</summary>
-    private static DiagnosticDescriptor ErrorOf(DiagnosticDescriptor rule, string? message = null) => new(
-        rule.Id, rule.Title, message ?? rule.MessageFormat, rule.Category, DiagnosticSeverity.Error, isEnabledByDefault: true,
+    /// <summary>A case of a rule that is an error, with a message of its own.</summary>
+    private static DiagnosticDescriptor ErrorOf(DiagnosticDescriptor rule, string message) => new(
+        rule.Id, rule.Title, message, rule.Category, DiagnosticSeverity.Error, isEnabledByDefault: true,
         rule.Description, rule.HelpLinkUri);
 
     private static DiagnosticDescriptor Warning(string id, string category, string title, string message, string description) =>

@@ -9,7 +9,6 @@ internal static partial class RuleIds
     public const string UncheckedValidation = "SCUT0033";
     public const string InvalidRights = "SCUT0034";
     public const string UnseenAttribute = "SCUT0035";
-    public const string ManyOverloads = "SCUT0036";
     public const string ChangedTableRules = "SCUT3027";
     public const string SharedReasonKind = "SCUT3028";
     public const string IncompleteLayout = "SCUT3029";

@@ -43,4 +43,5 @@ internal static partial class RuleIds
     public const string UnsupportedCrdtMember = "SCUT4012";
     public const string UnreducedDispatch = "SCUT0047";
     public const string UnmarkedMethod = "SCUT0049";
+    public const string ActionValidation = "SCUT0051";
 }

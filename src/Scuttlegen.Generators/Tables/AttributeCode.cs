@@ -4,7 +4,7 @@ using Scuttlegen.Generators.Model;
 
 namespace Scuttlegen.Generators.Tables;
 
-/// <summary>Prints the attributes of a row's member again, for the property of its form.</summary>
+/// <summary>Prints the attributes of a member again: for the form of a row, and for the messages of an action.</summary>
 internal static class AttributeCode
 {
     public static IEnumerable<FormAttribute> ForForm(INamedTypeSymbol row, ShapeMember member, Compilation compilation) =>
@@ -15,6 +15,23 @@ internal static class AttributeCode
         where compilation.IsSymbolAccessibleWithin(type, row) && MayMarkProperties(type)
         where attribute.Late is not null || SymbolsIn(attribute.Data).All(symbol => compilation.IsSymbolAccessibleWithin(symbol, row))
         select Print(attribute, row, member);
+
+    /// <summary>The expression for the message of a rule; <see langword="null"/> if its attribute cannot be repeated.</summary>
+    public static string? MessageOf(
+        ValidationRule rule, List<MemberAttribute> attributes, ShapeMember member, Func<ISymbol, bool> isAccessible)
+    {
+        var name = Defaults.Literal(member.Symbol.Name);
+        if (Create("Display") is { } display) name = $"{display}.GetName() ?? {name}";
+        return Create(rule.Name) is { } attribute ? $"{attribute}.FormatErrorMessage({name})" : null;
+
+        string? Create(string kind)
+        {
+            var data = attributes.Find(found => found.Data.AttributeClass.Is(RowShape.Annotations, kind + "Attribute"))?.Data;
+            if (data?.AttributeConstructor is null || !SymbolsIn(data).All(isAccessible)) return null;
+            var named = kind == "Range" ? WithInvariantLimits(AssignmentsOf(data)) : [.. AssignmentsOf(data)];
+            return $"new {TypeNames.InCode(data.AttributeClass!)}({string.Join(", ", ArgumentsOf(data))}) {{ {string.Join(", ", named)} }}";
+        }
+    }
 
     public static string Of(TypedConstant constant) => constant switch
     {
@@ -43,9 +60,8 @@ internal static class AttributeCode
         if (!data.AttributeClass.Is(RowShape.Annotations, "RangeAttribute")) return new(Apply(type, positional.Concat(named)));
 
         // The form must agree with the guard. By itself, [Range(0, 9)] rounds -0.4 to 0, and reads bounds in the user's culture.
-        const string IsInvariant = "ParseLimitsInInvariantCulture = ";
         if (positional.Count == 3)
-            named = [.. named.Where(static given => !given.StartsWith(IsInvariant, StringComparison.Ordinal)), IsInvariant + "true"];
+            named = WithInvariantLimits(named);
         else if (late is null && member.Type.SpecialType != SpecialType.System_Int32)
             positional = positional.ConvertAll(static bound => $"(double){bound}");
 
@@ -59,6 +75,12 @@ internal static class AttributeCode
                 public override bool IsValid(object? given) => given is not {{TypeNames.InCode(value)}} value || ({{condition}});
             }
             """);
+    }
+
+    private static List<string> WithInvariantLimits(IEnumerable<string> assignments)
+    {
+        const string IsInvariant = "ParseLimitsInInvariantCulture = ";
+        return [.. assignments.Where(static given => !given.StartsWith(IsInvariant, StringComparison.Ordinal)), IsInvariant + "true"];
     }
 
     /// <summary>Without a cast, a null or a value for <c>object</c> could choose another constructor.</summary>

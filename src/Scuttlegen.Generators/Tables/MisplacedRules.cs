@@ -25,7 +25,7 @@ internal static class MisplacedRules
             Add(owner, rule, ValidationRules.OnlyOwnMembers, ValidationRules.WriteGuard);
 
         void Add(ISymbol owner, AttributeData rule, string reason, string wayOut) => problems.Add(
-            Descriptors.MisplacedValidation,
+            Descriptors.UncheckedValidation,
             SymbolEqualityComparer.Default.Equals(owner.ContainingType, row) ? Attributes.LocationOf(rule) : row.Locations[0],
             $"[{ValidationRules.NameOf(rule)}]", NameOf(owner), reason, wayOut);
     }

@@ -38,12 +38,14 @@ internal static class ValidationRules
             Report(problems, row, overruled, member, "its property has the same attribute with other arguments", "remove one of them");
         }
 
-        return Of(row, member, MemberAttributes.Of(row, member), isFormer: false, problems);
+        return Of(
+            member, MemberAttributes.Of(row, member), isFormer: false,
+            (rule, reason) => Report(problems, row, rule, member, reason, WriteGuard));
     }
 
     /// <summary>The rules as Scuttlegen 0.4.0 enforced them. Released logs were judged by these, so they never change.</summary>
     public static List<ValidationRule> Former(INamedTypeSymbol row, ShapeMember member) =>
-        Of(row, member, MemberAttributes.Former(member), isFormer: true, Problems.Ignored);
+        Of(member, MemberAttributes.Former(member), isFormer: true, static (_, _) => { });
 
     /// <summary>The arguments as text, if one that changes the verdict has no value yet.</summary>
     public static LateArguments? LateLimitsOf(MemberAttribute attribute) =>
@@ -75,8 +77,9 @@ internal static class ValidationRules
             Descriptors.UncheckedValidation, row.Locations[0], rule, owner.Name, OnlyOwnMembers, WriteGuard);
     }
 
-    private static List<ValidationRule> Of(
-        INamedTypeSymbol row, ShapeMember member, List<MemberAttribute> attributes, bool isFormer, Problems problems)
+    /// <summary>The rules of some attributes. Each that cannot be enforced is reported, with the reason.</summary>
+    public static List<ValidationRule> Of(
+        ShapeMember member, List<MemberAttribute> attributes, bool isFormer, Action<AttributeData, string> report)
     {
         var rules = new List<ValidationRule>();
         foreach (var attribute in attributes.Where(static found => Decides(found.Data)))
@@ -94,13 +97,13 @@ internal static class ValidationRules
                 continue;
             }
 
-            Report(problems, row, attribute.Data, member, name switch
+            report(attribute.Data, name switch
             {
                 "RegularExpression" => "only strings are matched, with valid patterns that have no lookarounds or backreferences, "
                     + "and count fewer than 2,000 characters; limit the length with [StringLength]",
                 "Range" => "only numbers and dates are compared, with bounds such as 1, \"0.5\" or \"2030-12-31\"",
                 _ => "there is no deterministic check of this attribute for this type",
-            }, WriteGuard);
+            });
         }
 
         // As with Validator, a missing value is the first fault.

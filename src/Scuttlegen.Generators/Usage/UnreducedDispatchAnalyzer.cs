@@ -3,13 +3,18 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Diagnostics;
+using Scuttlegen.Generators.Emission;
 using Scuttlegen.Generators.Extraction;
+using Scuttlegen.Generators.Reuse;
 using Scuttlegen.Generators.Rules;
 using Scuttlegen.Generators.Tables;
 
 namespace Scuttlegen.Generators.Usage;
 
-/// <summary>SCUT0047: says why a call of <c>Dispatch</c> does not compile. Razor components are checked too.</summary>
+/// <summary>
+/// SCUT0047: says why a call of <c>Dispatch</c> does not compile, and reports the wrong actions in calls that take any action.
+/// Razor components are checked too.
+/// </summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class UnreducedDispatchAnalyzer : DiagnosticAnalyzer
 {
@@ -32,21 +37,78 @@ public sealed class UnreducedDispatchAnalyzer : DiagnosticAnalyzer
 
         var model = context.SemanticModel;
         var cancellation = context.CancellationToken;
-        if (model.GetSymbolInfo(call, cancellation) is { Symbol: not null } or { CandidateReason: CandidateReason.LateBound })
+        var bound = model.GetSymbolInfo(call, cancellation);
+        if (bound.Symbol is IMethodSymbol method && IsOwnGenericMethod(method))
+            AnalyzeOwnCall(context, method, ResultOf(argument.Expression));
+        if (StoreSymbols.ReceiverOf(call, model, cancellation) is not { } store)
             return;
 
-        var store = StoreSymbols.ReceiverOf(call, model, cancellation);
-        if (store is null || StoreSymbols.StateOf(store) is not { } state)
-            return;
+        if (bound is { Symbol: null, CandidateReason: not CandidateReason.LateBound })
+            ReportIfUnreduced(context, store, ResultOf(argument.Expression));
+        else if (TakesAnyAction(bound.Symbol) && store.GetTypeMembers(DispatchEmitter.Calls).Length > 0)
+            AnalyzeUntypedCall(context, store, call.ArgumentList);
+    }
 
-        var value = ResultOf(argument.Expression);
-        if (model.GetTypeInfo(value, cancellation).Type is not INamedTypeSymbol action || AdviceFor(action, state) is not { } advice)
+    /// <summary>Whether it is a method of <c>Store</c> itself, or its generated twin. Those take the actions of any store.</summary>
+    private static bool TakesAnyAction(ISymbol? method) =>
+        method?.ContainingType is { MetadataName: "Store`1", ContainingNamespace.Name: "Scuttlegen" }
+        || (method is IMethodSymbol { Arity: 0, IsStatic: false, Locations: [{ SourceTree: { } tree }] } && OwnOutput.Includes(tree));
+
+    private static void AnalyzeUntypedCall(SyntaxNodeAnalysisContext context, ITypeSymbol store, ArgumentListSyntax list)
+    {
+        foreach (var value in list.Arguments.SelectMany(static argument => ItemsOf(ResultOf(argument.Expression))))
+        {
+            // Any other type may stand for an action of this store at run time.
+            var type = context.SemanticModel.GetTypeInfo(value, context.CancellationToken).Type;
+            if (type is INamedTypeSymbol { IsSealed: true } action && IsGossiped(action) && !HasActionAsBase(action, store))
+                ReportIfUnreduced(context, store, value);
+        }
+
+        static bool IsGossiped(INamedTypeSymbol type) => type.AllInterfaces.Any(static contract => contract.Name == "IGossipAction");
+    }
+
+    private static bool HasActionAsBase(ITypeSymbol action, ITypeSymbol store) =>
+        action.BaseType is { } parent && (IsGeneratedFor(parent, store) || HasActionAsBase(parent, store));
+
+    private static IEnumerable<ExpressionSyntax> ItemsOf(ExpressionSyntax value) => value is CollectionExpressionSyntax list
+        ? list.Elements.OfType<ExpressionElementSyntax>().Select(static item => item.Expression)
+        : [value];
+
+    private static void ReportIfUnreduced(SyntaxNodeAnalysisContext context, ITypeSymbol store, ExpressionSyntax value)
+    {
+        if (StoreSymbols.StateOf(store) is not { } state)
             return;
-        if (IsGeneratedFor(action, store) || HasReducerInSource(action, state, context))
+        if (context.SemanticModel.GetTypeInfo(value, context.CancellationToken).Type is not INamedTypeSymbol action)
+            return;
+        if (AdviceFor(action, state) is not { } advice || IsGeneratedFor(action, store) || HasReducerInSource(action, state, context))
             return;
 
         context.ReportDiagnostic(
             Diagnostic.Create(Descriptors.UnreducedDispatch, value.GetLocation(), store.Name, TypeNames.Short(action), advice));
+    }
+
+    private static bool IsOwnGenericMethod(IMethodSymbol method) =>
+        method is { Arity: 1, IsStatic: false, Locations: [{ SourceTree: { } tree }] }
+        && OwnOutput.Includes(tree)
+        && method.ContainingType.GetTypeMembers(DispatchEmitter.Calls).Length > 0;
+
+    private static void AnalyzeOwnCall(SyntaxNodeAnalysisContext context, IMethodSymbol method, ExpressionSyntax value)
+    {
+        var (store, action) = (method.ContainingType, method.TypeArguments[0]);
+        if (Dispatches(DispatchMode.Gossiped) || StoreSymbols.StateOf(store) is not { } state)
+            return;
+        var isSigned = Dispatches(DispatchMode.Signed);
+        if (!isSigned && action is INamedTypeSymbol { IsAbstract: false } && HasReducerInSource(action, state, context))
+            return;
+
+        var advice = isSigned ? "its signer is asynchronous, so pass the action itself to DispatchAsync"
+            : action is INamedTypeSymbol named && AdviceFor(named, state) is { } known ? known
+            : "write 'Dispatch([action])' if its type is known only at run time";
+        context.ReportDiagnostic(
+            Diagnostic.Create(Descriptors.UnreducedDispatch, value.GetLocation(), store.Name, TypeNames.Short(action), advice));
+
+        bool Dispatches(DispatchMode mode) => store.GetTypeMembers(DispatchEmitter.NameOf(mode)) is [var contract]
+            && context.Compilation.HasImplicitConversion(store, contract.Construct(action));
     }
 
     private static ExpressionSyntax ResultOf(ExpressionSyntax argument) => argument switch

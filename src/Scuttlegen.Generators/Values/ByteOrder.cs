@@ -25,6 +25,6 @@ internal static class ByteOrder
         return leaves.TrueForAll(Ascending.Contains) || (isAlone && leaves is ["datetime" or "datetimeoffset"]);
     }
 
-    private static bool HasOwnOrder(INamedTypeSymbol type) =>
+    public static bool HasOwnOrder(INamedTypeSymbol type) =>
         !TypeNames.IsTuple(type) && type.AllInterfaces.Any(static contract => contract.Name == nameof(IComparable));
 }

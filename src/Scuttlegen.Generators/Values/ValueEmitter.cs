@@ -67,7 +67,7 @@ internal static class ValueEmitter
         var signature = value.HasOwnCodec ? "" : ShortHash(value.Signature);
         writer.Line()
             .Open($"private sealed class Codec : global::Scuttlegen.Crdt.CompilerServices.GeneratedValueCodec<{value.Type}>")
-            .Open($"public Codec() : base(\"{signature}\", sortsByValue: {(value.SortsByValue ? "true" : "false")})");
+            .Open($"public Codec() : base(\"{signature}\", hasOrder: {(value.HasOrder ? "true" : "false")})");
         foreach (var foreign in value.ForeignTypes)
             writer.Line(FormattableString.Invariant($"CheckFields(typeof({foreign.Type}), {foreign.Members});"));
         writer.Close().Line();
@@ -82,7 +82,16 @@ internal static class ValueEmitter
 
         writer.Open($"public override {value.Type} Read(ref global::Scuttlegen.Wire.CborReader reader)");
         if (mayBeDefault) writer.Line("RefuseNull(ref reader);");
-        writer.Line($"return {code.Read(codec.Root)};").Close().Close();
+        writer.Line($"return {code.Read(codec.Root)};").Close();
+        if (value is { HasOrder: true, BytesAscend: false }) EmitOrder(writer, value);
+        writer.Close();
+    }
+
+    private static void EmitOrder(IndentedWriter writer, ValueModel value)
+    {
+        writer.Line().Open($"protected override int CompareParts({value.Type} x, {value.Type} y)").Line("int order;");
+        foreach (var path in value.ComparedParts) writer.Line($"if ((order = ComparePart(x{path}, y{path})) != 0) return order;");
+        writer.Line("return 0;").Close();
     }
 
     private static string ShortHash(string text) => StableHash.Of([text]).Substring(0, 16);

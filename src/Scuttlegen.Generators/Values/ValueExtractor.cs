@@ -56,12 +56,14 @@ internal sealed class ValueExtractor
         var codec = LayOut();
         var refusal = _problem ?? limits.FindUnnamed(_layout.Types) ?? limits.FindLoss(_layout.Shapes);
         if (codec is null || refusal is not null) return model with { Refusal = refusal };
+        var records = _layout.Shapes.Select(static laidOut => laidOut.Type).ToList();
         return model with
         {
             Codec = codec,
             Signature = string.Join(ValueModel.DeclaredBy, DeclaredCodecNames().Prepend(codec.Layout)),
             MutablePart = FindMutableParts().FirstOrDefault(),
-            SortsByValue = ByteOrder.FollowsValues(codec, _layout.Shapes.Select(static laidOut => laidOut.Type)),
+            BytesAscend = ByteOrder.FollowsValues(codec, records),
+            ComparedParts = MemberOrder.PathsIn(codec, records),
             ForeignTypes = ForeignTypes().ToEquatableArray(),
         };
     }
@@ -83,7 +85,10 @@ internal sealed class ValueExtractor
         }
 
         foreach (var array in _layout.Types.OfType<IArrayTypeSymbol>())
-            yield return $"the items of an array can be set; use ImmutableArray<{RuntimeTypes.InMessage(array.ElementType)}>";
+        {
+            var advice = $"use ImmutableArray<{RuntimeTypes.InMessage(array.ElementType)}>";
+            yield return $"the items of an array can be set; {AdviceText.WithImports(advice)}";
+        }
     }
 
     private IEnumerable<ForeignType> ForeignTypes() =>

@@ -8,8 +8,8 @@ namespace Scuttlegen.Generators.Values;
 /// <summary>Says why a CRDT cannot hold a type.</summary>
 internal sealed class ValueFindings(Compilation compilation, AnalyzerOptions options)
 {
-    private const string Unordered = "its bytes do not sort as its values do, so another value could win; "
-        + "hold a long, decimal, string or DateTime, or a record of unsigned numbers, "
+    private const string Unordered = "the register knows no order of its values; "
+        + "hold a number, string, time or Version, or a tuple or record of these without IComparable, "
         + "or pass a codec with the right order to ValueCodec.Provide";
 
     private readonly PrivateFields _privateFields = new(compilation, options);
@@ -58,7 +58,7 @@ internal sealed class ValueFindings(Compilation compilation, AnalyzerOptions opt
         var model = ValueExtractor.Of(use.Type, compilation);
         var refusal = model.Earlier.Count > 0 ? FindRival(use.Type, model) : model.Refusal ?? FindPrivateData(model);
         if (refusal is not null) return refusal;
-        return use.Role == ValueRole.Ordered && !model.SortsByValue ? Unordered : null;
+        return use.Role == ValueRole.Ordered && !model.HasOrder ? Unordered : null;
     }
 
     private string? FindPrivateData(ValueModel model) =>

@@ -26,7 +26,13 @@ internal sealed record ValueModel(string Key, string Type, EquatableArray<string
     /// <summary>How a value can change while a CRDT holds it, and the way out; <see langword="null"/> if it cannot.</summary>
     public string? MutablePart { get; init; }
 
-    public bool SortsByValue { get; init; }
+    /// <summary>Whether its bytes sort as its values do.</summary>
+    public bool BytesAscend { get; init; }
+
+    /// <inheritdoc cref="MemberOrder.PathsIn"/>
+    public EquatableArray<string> ComparedParts { get; init; }
+
+    public bool HasOrder => BytesAscend || ComparedParts.Count > 0;
 
     public EquatableArray<ForeignType> ForeignTypes { get; init; }
 

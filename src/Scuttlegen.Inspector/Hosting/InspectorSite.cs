@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Text;
 using System.Text.Json;
 using Scuttlegen.Runtime;
@@ -9,8 +8,7 @@ namespace Scuttlegen.Inspector;
 /// Answers the requests of a web server that shows the inspector: the files of the page, and its questions about the stores. Hosts only
 /// pass requests on. It answers this machine only, and no pages of other sites.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class InspectorSite : IDisposable
+internal sealed class InspectorSite : IDisposable
 {
     /// <summary>The most bytes of a question. The page asks short ones, and even the largest action fits.</summary>
     public const int MaxQuestionBytes = 1024 * 1024;
@@ -143,16 +141,14 @@ public sealed class InspectorSite : IDisposable
 /// <param name="IsLocal">Whether it comes from this machine.</param>
 /// <param name="FindHeader">Returns a header by its name; <see langword="null"/> if the request has none of that name.</param>
 /// <param name="Body">The body.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record InspectorRequest(
+internal sealed record InspectorRequest(
     string Method, string Path, bool IsLocal, Func<string, string?> FindHeader, ReadOnlyMemory<byte> Body);
 
 /// <summary>The inspector's answer to a request.</summary>
 /// <param name="Status">The status code.</param>
 /// <param name="ContentType">The type of the body.</param>
 /// <param name="Body">The body.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record InspectorResponse(int Status, string ContentType, ReadOnlyMemory<byte> Body)
+internal sealed record InspectorResponse(int Status, string ContentType, ReadOnlyMemory<byte> Body)
 {
     /// <summary>The headers of every answer. The page runs only its own scripts, and no other site can show or read it.</summary>
     public static IReadOnlyDictionary<string, string> Headers { get; } = new Dictionary<string, string>

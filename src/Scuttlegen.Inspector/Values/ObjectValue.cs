@@ -72,6 +72,7 @@ internal sealed class ObjectValue : Value
         if (MarksText.TryDescribe(type, bytes.Span) is { } marks) return new ObjectValue(ToJson(marks), type, bytes) { Object = value };
         try
         {
+            using var scope = new CrdtJsonScope(CrdtJsonForm.Whole);
             var json = JsonSerializer.SerializeToElement(value, Options.GetTypeInfo(value.GetType()));
             return new ObjectValue(json, type, bytes) { Object = value };
         }

@@ -66,7 +66,13 @@ public sealed record NatsBridgeOptions<TState>
     {
         ArgumentNullException.ThrowIfNull(select);
         var json = FindType<TValue>(_ofValues);
-        return this with { Values = Add(Values, name, state => JsonSerializer.SerializeToUtf8Bytes(select(state), json)) };
+        return this with { Values = Add(Values, name, state => Write(select(state))) };
+
+        byte[] Write(TValue value)
+        {
+            using var scope = new CrdtJsonScope(CrdtJsonForm.Value);
+            return JsonSerializer.SerializeToUtf8Bytes(value, json);
+        }
     }
 
     /// <summary>Dispatches the actions that are sent to <c>SUBJECT.do.NAME</c>.</summary>

@@ -13,6 +13,8 @@ internal sealed class RequestReader
     /// <exception cref="JsonException">The request is malformed.</exception>
     public object Read(byte[] body, JsonTypeInfo type)
     {
+        // The checks write members, to compare them with what was sent.
+        using var scope = new CrdtJsonScope(CrdtJsonForm.Whole);
         object request;
         try
         {

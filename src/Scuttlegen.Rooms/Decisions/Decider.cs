@@ -138,8 +138,7 @@ internal sealed class Decider<TState> : IRoomWork
             var rest = _restsUntil - Now;
             var tick = _failures.IsEmpty && rest <= TimeSpan.Zero ? Timeout.InfiniteTimeSpan : TimeSpan.FromSeconds(1);
             timer.Change(rest > TimeSpan.Zero ? rest + TimeSpan.FromMilliseconds(2) : tick, tick);
-            if (await DecideNextAsync(stop).ConfigureAwait(false) is { } failed && _room.MaySetAside)
-                await SetAsideAsync(failed, stop).ConfigureAwait(false);
+            if (await DecideNextAsync(stop).ConfigureAwait(false) is { } failed) await SetAsideAsync(failed, stop).ConfigureAwait(false);
         }
     }
 

@@ -70,6 +70,7 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
         foreach (var table in earlier is null && rejected is null ? room.OwnEdits : [])
             await table.NoteAsync(lent.State, Proposed, Author, services, cancellationToken).ConfigureAwait(false);
         var decided = Judge(earlier, rejected, answer);
+        if (decided.IsAccepted) await room.KeepFilesAsync(update).ConfigureAwait(false);
         if (decided.IsAccepted && log.Mirrors is { } mirrors) await mirrors.StoreEditsAsync(cancellationToken).ConfigureAwait(false);
         return decided;
     }
@@ -136,7 +137,7 @@ internal sealed class DecisionAttempt<TState>(RoomDecisions<TState> room, FinalL
             await save().ConfigureAwait(false);
         }
 
-        return (null, answers is [] ? null : log.NewEncoder().EncodeOwn(answers));
+        return (null, answers is [] ? null : log.NewEncoder(areValuesNew: true).EncodeOwn(answers));
     }
 
     /// <summary>A restored log has lost this decision, and a device has brought the update back.</summary>

@@ -23,17 +23,18 @@ internal static class DecisionReport
     public static StoredDecision SetApart(StoredDecision row, StoredVerdict? verdict)
     {
         var update = verdict is null ? "its content is erased" : Describe(verdict.Kind, verdict.Stamp, verdict.DecidedAt);
-        var text = $"The database has accepted an update that the restored room lacks: {update}. Its device may still bring it. {WhatToDo}";
-        return row with { Position = null, Mismatch = row.IsAccepted ? text : null };
+        return row with { Position = null, Mismatch = row.IsAccepted ? Lacking(update) : null };
     }
+
+    /// <summary>The report that the room lacks an update. After an erasure, only this tells which update a row has decided.</summary>
+    public static string Lacking(PlacedUpdate update) => Lacking(Describe(update));
 
     /// <param name="found">Says what is wrong with the updates.</param>
     /// <param name="updates">The updates, the newest first.</param>
     /// <returns><see langword="null"/> if there is nothing to report.</returns>
     public static string? Join(string found, List<PlacedUpdate> updates)
     {
-        var names = Enumerable.Reverse(updates).Take(MostNamedUpdates)
-            .Select(static each => Describe(each.Decided.Update.Kind, each.Decided.Update.Stamp, each.Decided.DecidedAt));
+        var names = Enumerable.Reverse(updates).Take(MostNamedUpdates).Select(Describe);
         return updates is [] ? null : $"{found} The first are: {string.Join(", ", names)}. {WhatToDo}";
     }
 
@@ -42,6 +43,13 @@ internal static class DecisionReport
     {
         var decided = apart.Where(static row => row.IsAccepted).Select(row => codec.Read(row.Key, row.Content)).OfType<StoredVerdict>()
             .Select(static verdict => (verdict.Stamp, verdict.DecidedAt)).ToHashSet();
-        updates.RemoveAll(update => decided.Contains((update.Decided.Update.Stamp, update.Decided.DecidedAt)));
+        var reports = apart.Select(static row => row.Mismatch).ToHashSet();
+        updates.RemoveAll(each => decided.Contains((each.Decided.Update.Stamp, each.Decided.DecidedAt)) || reports.Contains(Lacking(each)));
     }
+
+    private static string Describe(PlacedUpdate each) =>
+        Describe(each.Decided.Update.Kind, each.Decided.Update.Stamp, each.Decided.DecidedAt);
+
+    private static string Lacking(string update) =>
+        $"The database has accepted an update that the restored room lacks: {update}. Its device may still bring it. {WhatToDo}";
 }

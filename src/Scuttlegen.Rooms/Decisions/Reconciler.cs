@@ -105,10 +105,12 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
             // The row is locked. If this is still the room's last opening, any later one claims after this.
             await room.CheckOwnerAsync().ConfigureAwait(false);
             review = Compare(stored, from, position);
-            if (isRestored && WithdrawReports(review.Apart)) await missed.NoteDoubtAsync(cancellationToken).ConfigureAwait(false);
+            List<StoredDecision> reported = [.. review.Apart];
+            if (isRestored && await WithdrawReportsAsync(review.Apart, cancellationToken).ConfigureAwait(false))
+                await missed.NoteDoubtAsync(cancellationToken).ConfigureAwait(false);
             var known = Math.Min(End, position);
             var held = Math.Max(stored.End, agreed);
-            if (held < known && await DescribeGapAsync(held, review.Apart, cancellationToken).ConfigureAwait(false) is { } gap)
+            if (held < known && await DescribeGapAsync(held, reported, cancellationToken).ConfigureAwait(false) is { } gap)
                 review.Apart.Add(new(room.Id, $"{stored.End:x16}{known:x16}", Position: null, IsAccepted: false, Content: null, gap));
             cancellationToken.ThrowIfCancellationRequested();
             return new DecisionRows(Math.Max(review.End, known), [.. review.Apart.Except(stored.Rows)]);
@@ -138,13 +140,23 @@ internal sealed class Reconciler<TState>(RoundLender<TState> lender, RoomDecisio
     }
 
     /// <summary>A device that returns after the resume may bring a cut with updates that were reported as lost.</summary>
-    private bool WithdrawReports(List<StoredDecision> apart)
+    private async Task<bool> WithdrawReportsAsync(List<StoredDecision> apart, CancellationToken cancellationToken)
     {
+        var hasErased = apart.Exists(static row => row is { IsAccepted: true, Mismatch: not null, Content: null });
+        var refuted = hasErased ? await ListRefutedAsync(cancellationToken).ConfigureAwait(false) : [];
         var codec = new VerdictCodec<TState>(_log);
-        var returned = apart.Index().Where(each => each.Item is { Mismatch: not null } row
-            && codec.Read(row.Key, row.Content) is { } verdict && lender.SeemsAccepted(verdict)).ToList();
+        var returned = apart.Index().Where(each => each.Item is { Mismatch: { } report } row
+            && (codec.Read(row.Key, row.Content) is { } verdict ? lender.SeemsAccepted(verdict) : refuted.Contains(report))).ToList();
         foreach (var (index, row) in returned) apart[index] = row with { Mismatch = null };
         return returned is not [];
+    }
+
+    /// <summary>The reports that the latest accepted updates prove wrong.</summary>
+    private async Task<HashSet<string>> ListRefutedAsync(CancellationToken cancellationToken)
+    {
+        await _log.WhenShownAsync(cancellationToken).ConfigureAwait(false);
+        return await _log.History.ReadBackAsync(cancellationToken).Take(MostReplaced).Where(static update => update.AcceptedActions.Any())
+            .Select(DecisionReport.Lacking).ToHashSetAsync(cancellationToken: cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Names the accepted updates from a position on, whose decisions a restored database lacks, if there are any.</summary>

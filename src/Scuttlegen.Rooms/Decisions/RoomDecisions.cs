@@ -29,9 +29,6 @@ internal sealed class RoomDecisions<TState>(HostParts<TState> host, ListedRoom r
 
     public long KnownEnd => knownEnd;
 
-    /// <summary>Without checkpoints, devices see and build on all pending updates, so those must keep their order.</summary>
-    public bool MaySetAside => host.Options.Checkpoints;
-
     public bool RejectsRefusedData => host.Options.RejectRefusedData;
 
     /// <summary>Fails once another instance has opened the room.</summary>
@@ -45,6 +42,9 @@ internal sealed class RoomDecisions<TState>(HostParts<TState> host, ListedRoom r
     public async Task<HashSet<PeerId>> FindAuthorsAsync(PeerId author) => await FindUserAsync(author).ConfigureAwait(false) is { } id
         ? [author, .. await host.Users.FindAuthorsAsync(id).ConfigureAwait(false)]
         : [author];
+
+    /// <summary>Keeps the files of an update that is about to be accepted, because its handler may have saved their references.</summary>
+    public Task KeepFilesAsync(HostUpdate update) => host.DecidedFiles.AddAsync(Name, update.FindFiles());
 
     public void LogNotChecked(Exception failure) => host.Logger.DutyNotChecked(failure, Name);
 

@@ -22,6 +22,7 @@ public sealed partial class RoomHost<TState>
 
         async Task<bool> RunAsync()
         {
+            if ((await Parts.Claim.FindForeignAsync(room).ConfigureAwait(false)).Count > 0) return false;
             var hasExisted = await Parts.Deletions.BeginAsync(room).ConfigureAwait(false);
             await Deleter.FinishAsync(room).ConfigureAwait(false);
             if (Parts.Files is { } files) await files.DeleteMarkedAsync(room, CancellationToken.None).ConfigureAwait(false);

@@ -136,7 +136,7 @@ internal sealed class SessionRooms<TState>(
 
     private Task SayHello()
     {
-        session.Send(new RoomMessage(RoomMessageType.Hello, "", Encoding.ASCII.GetBytes(string.Join(' ', session.Kinds))) { Number = 1 });
+        session.Send(new RoomMessage(RoomMessageType.Hello, "", Encoding.ASCII.GetBytes(string.Join(' ', session.Kinds))));
         return Task.CompletedTask;
     }
 

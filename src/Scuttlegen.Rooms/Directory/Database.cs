@@ -11,6 +11,9 @@ internal abstract class Database : IDisposable
     /// <summary>Whether each write to a log stores the room's version with it. If not, an open room knows its version alone.</summary>
     public virtual bool StoresVersions => false;
 
+    /// <summary>Whether several hosts can have it open. Their logs are then in its table <c>log</c>.</summary>
+    public virtual bool CanBeShared => false;
+
     /// <summary>The expression for the stored version of a row of the table <c>room</c>.</summary>
     public virtual string RoomVersion => "version";
 

@@ -75,6 +75,11 @@ internal static class HostTables
             """),
         new("replaced_claims", "person bytea PRIMARY KEY, claims bytea NOT NULL, replaced_at bigint NOT NULL, outdated bytea NOT NULL"),
         new("decided_kind", "kind text PRIMARY KEY, since bigint NOT NULL"),
+        new("room_kind", "name text PRIMARY KEY"),
+        new("decided_file", """room text COLLATE "{0}" NOT NULL, reference text NOT NULL, PRIMARY KEY (room, reference)""")
+        {
+            GoesWithRoom = true,
+        },
     ];
 
     /// <summary>The tables that a stored database may lack. Opening it creates them.</summary>

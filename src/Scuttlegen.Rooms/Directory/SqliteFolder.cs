@@ -77,14 +77,14 @@ internal sealed class SqliteFolder : Database
     /// <exception cref="IOException">Another process uses the folder, or it is not that of a host.</exception>
     public static async Task<Database> OpenAsync(string folder)
     {
-        Directory.CreateDirectory(folder);
+        PrivateFiles.CreateFolder(folder);
         var opened = new SqliteFolder(folder);
         try
         {
             await opened.PrepareAsync().ConfigureAwait(false);
             return opened;
         }
-        catch (Exception failure) when (failure is SqliteException or IOException)
+        catch (Exception failure) when (failure is SqliteException or IOException or UnauthorizedAccessException)
         {
             opened.Dispose();
             var hint = failure.GetBaseException() is SqliteException ? "Only one process can use it. " : "";
@@ -145,7 +145,7 @@ internal sealed class SqliteFolder : Database
     public override async Task DeleteLogAsync(DbConnection connection, string room)
     {
         var log = new SqliteFeedStorage(PathOf(_folder, room));
-        await using (log.ConfigureAwait(false)) await ((IErasableStorage)log).DeleteAsync().ConfigureAwait(false);
+        await using (log.ConfigureAwait(false)) await ((IFeedStorage)log).DeleteAsync().ConfigureAwait(false);
     }
 
     public override async Task CloseFilesAsync()
@@ -198,6 +198,7 @@ internal sealed class SqliteFolder : Database
         // Two hosts with copies of one log would contradict each other.
         if (File.Exists(Path.Combine(_folder, MovedFile)))
             throw new IOException($"The rooms were moved to PostgreSQL. If no host has used them there, delete the file '{MovedFile}'.");
+        PrivateFiles.CreateIfMissing(Path.Combine(_folder, ListFile));
         await UseAsync(_ => ConnectAsync()).ConfigureAwait(false);
         await InTransactionAsync([], async connection =>
         {

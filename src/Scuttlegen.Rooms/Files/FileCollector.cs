@@ -1,4 +1,5 @@
 using System.Runtime.ExceptionServices;
+using Scuttlegen.Attachments;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -68,11 +69,18 @@ internal sealed class FileCollector<TState>(RoomHost<TState> host, HostFiles fil
             || await files.List.HasExpiredAsync(scan.Room, expired).ConfigureAwait(false))
         {
             var (named, isQuiet) = await host.Router.FindFilesAsync(scan.Room, stop).ConfigureAwait(false);
-            if (named is not null) await files.List.NoteScanAsync(scan.Room, version, named, files.Limits, began).ConfigureAwait(false);
+            if (named is not null) await NoteScanAsync(scan.Room, version, named, began).ConfigureAwait(false);
             else if (!isQuiet) return;
         }
 
         await files.List.PlanScanAsync(scan.Room, began + FileScan.IntervalSeconds).ConfigureAwait(false);
+    }
+
+    private async Task NoteScanAsync(string room, byte[] version, IReadOnlySet<Attachment> named, long began)
+    {
+        // Only the application can say that its database no longer needs a file.
+        var decided = host.Parts.Settings.KeptFiles is [] ? await host.Parts.DecidedFiles.ListAsync(room).ConfigureAwait(false) : [];
+        await files.List.NoteScanAsync(room, version, named.Concat(decided).ToHashSet(), files.Limits, began).ConfigureAwait(false);
     }
 
     private Task ForEachAsync(IEnumerable<string> rooms, Func<string, CancellationToken, Task> work, CancellationToken stop) =>

@@ -1,6 +1,3 @@
-using System.Runtime.InteropServices;
-using System.Text;
-using Microsoft.Win32.SafeHandles;
 using Scuttlegen.Storage;
 
 namespace Scuttlegen.Rooms;
@@ -19,6 +16,8 @@ internal sealed class FolderStorage : IKeyValueStorage
     /// <exception cref="IOException">The folder cannot be created.</exception>
     public FolderStorage(string root)
     {
+        PrivateFiles.CreateFolder(root);
+
         // No room has this name.
         (_root, _unfinished) = (root, Directory.CreateDirectory(Path.Combine(root, "_unfinished")).FullName);
         foreach (var left in Directory.EnumerateFiles(_unfinished)) File.Delete(left);
@@ -72,62 +71,38 @@ internal sealed class FolderStorage : IKeyValueStorage
     {
         var folder = Path.Combine(_root, prefix);
         string[] files;
-        SafeFileHandle? opened;
+        FolderNames opened;
         lock (_folders)
         {
             files = Directory.Exists(folder) ? Directory.GetFiles(folder) : [];
-            opened = files.Length > 0 ? OpenFolder(folder) : null;
+            opened = files.Length > 0 ? FolderNames.Open(folder) : default;
         }
 
         // A piece that was just moved here may not be durable yet.
-        FlushAndClose(opened);
+        using (opened) opened.Flush();
         return new([.. files.Select(file => prefix + Path.GetFileName(file)).Order(StringComparer.Ordinal)]);
     }
-
-    /// <summary>Makes the names in a folder durable. .NET has no call for that. On Windows, the file system's journal has to do.</summary>
-    private static void Flush(string folder) => FlushAndClose(OpenFolder(folder));
-
-    private static void FlushAndClose(SafeFileHandle? folder)
-    {
-        if (folder is null) return;
-        using (folder) RandomAccess.FlushToDisk(folder);
-    }
-
-    /// <summary>Opens a folder to flush it; <see langword="null"/> on Windows. The handle stays valid if the folder is removed.</summary>
-    private static SafeFileHandle? OpenFolder(string folder)
-    {
-        if (OperatingSystem.IsWindows()) return null;
-        var descriptor = Open(Encoding.UTF8.GetBytes(folder + '\0'), flags: 0);
-        if (descriptor < 0) throw new IOException($"The folder '{folder}' cannot be opened: {Marshal.GetLastPInvokeErrorMessage()}");
-        return new SafeFileHandle(descriptor, ownsHandle: true);
-    }
-
-#pragma warning disable SYSLIB1054 // The generated call would need unsafe code.
-    [DllImport("libc", EntryPoint = "open", SetLastError = true)]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int Open(byte[] path, int flags);
-#pragma warning restore SYSLIB1054
 
     private void Write(string path, ReadOnlySpan<byte> bytes)
     {
         var (unfinished, folder) = (Path.Combine(_unfinished, Guid.NewGuid().ToString("n")), Path.GetDirectoryName(path)!);
         try
         {
-            using (var file = File.OpenHandle(unfinished, FileMode.CreateNew, FileAccess.Write))
+            using (var file = PrivateFiles.Open(unfinished, FileMode.CreateNew, FileAccess.Write, FileShare.Read))
             {
-                RandomAccess.Write(file, bytes, fileOffset: 0);
-                RandomAccess.FlushToDisk(file);
+                file.Write(bytes);
+                file.Flush(flushToDisk: true);
             }
 
-            SafeFileHandle? opened;
+            FolderNames opened;
             lock (_folders)
             {
                 if (!Directory.Exists(folder)) CreateFolder(folder);
                 File.Move(unfinished, path, overwrite: true);
-                opened = OpenFolder(folder);
+                opened = FolderNames.Open(folder);
             }
 
-            FlushAndClose(opened);
+            using (opened) opened.Flush();
         }
         finally
         {
@@ -137,8 +112,8 @@ internal sealed class FolderStorage : IKeyValueStorage
 
     private void CreateFolder(string folder)
     {
-        Flush(Directory.CreateDirectory(folder).Parent!.FullName);
-        Flush(_root);
+        FolderNames.Flush(Directory.CreateDirectory(folder).Parent!.FullName);
+        FolderNames.Flush(_root);
     }
 
     private void Delete(string path)
@@ -150,7 +125,7 @@ internal sealed class FolderStorage : IKeyValueStorage
             File.Delete(path);
             var isEmpty = !folder.EnumerateFileSystemInfos().Any();
             if (isEmpty) folder.Delete();
-            Flush(isEmpty ? folder.Parent!.FullName : folder.FullName);
+            FolderNames.Flush(isEmpty ? folder.Parent!.FullName : folder.FullName);
         }
     }
 }

@@ -21,6 +21,10 @@ internal sealed class EmptyRoom<TState>(Store<TState> store, FinalLog<TState> lo
         {
             Room = name,
             Genesis = genesis,
+
+            // The application's function that opens a room may add a network.
+            NeedsNoOwner = true,
+            NeedsNoStorage = true,
             LoggerFactory = NullLoggerFactory.Instance,
             SignerFactory = real.SignerFactory,
             RoomCipherFactory = real.RoomCipherFactory,

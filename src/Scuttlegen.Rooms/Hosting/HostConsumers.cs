@@ -54,12 +54,13 @@ internal sealed class HostConsumers<TState>
             }).ConfigureAwait(false);
         }));
 
-    public List<ProjectionConsumer<TState>> CreateProjections(string room, FinalLog<TState> log) =>
+    public List<ProjectionConsumer<TState>> CreateProjections(ListedRoom room, FinalLog<TState> log) =>
     [
         .. _settings.Projections.Select((projection, number) =>
-            new ProjectionConsumer<TState>(log, number, () => projection.Create(room), _scopes, room, LongestProjectionPause)
+            new ProjectionConsumer<TState>(log, number, () => projection.Create(room.Name), _scopes, room.Name, LongestProjectionPause)
             {
-                LogFailure = failure => _logger.ProjectionFailed(failure, room),
+                LogFailure = failure => _logger.ProjectionFailed(failure, room.Name),
+                Identity = room.Genesis.Nonce,
                 Turns = _turns[number],
             }),
     ];

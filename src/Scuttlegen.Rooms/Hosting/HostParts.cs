@@ -18,7 +18,7 @@ internal sealed class HostParts<TState> : IDisposable
         if (settings.OpenDatabase is null)
             throw new InvalidOperationException("The host needs a storage: call UseSqliteFolder or UsePostgres after AddRooms.");
         if (settings.Authorize is null) throw new InvalidOperationException("Nobody may enter a room: call Authorize after AddRooms.");
-        if (settings.Options.Checkpoints && (!settings.HasOwner || settings.CreateTable() is not { HasAuthority: true, StateVersion: > 0 }))
+        if (settings.Options.Checkpoints && !(settings.HasOwner && settings.CanBoundState))
         {
             throw new InvalidOperationException(
                 "Checkpoints need a state with AccessControl, and HasAuthority = true and a StateVersion in [GossipStore].");
@@ -26,9 +26,9 @@ internal sealed class HostParts<TState> : IDisposable
 
         if (settings.Options is { KeepHistory: not null, Checkpoints: false })
             throw new InvalidOperationException("KeepHistory needs Checkpoints. Switch them on, or set KeepHistory to null.");
-        if (settings.Options.MaxStateBytes is not null && settings.CreateTable() is not { HasAuthority: true, StateVersion: > 0 })
+        if (settings.Options.MaxStateBytes is not (null or RoomHostOptions.DefaultMaxStateBytes) && !settings.CanBoundState)
             throw new InvalidOperationException("MaxStateBytes needs HasAuthority = true and a StateVersion in [GossipStore].");
-        if (!settings.Duties.IsEmpty && (!settings.HasOwner || !settings.CreateTable().HasAuthority))
+        if (!settings.Duties.IsEmpty && !(settings.HasOwner && settings.HasAuthority))
         {
             throw new InvalidOperationException(
                 "Decide, Mirror and Schedule need a state with AccessControl, and HasAuthority = true in [GossipStore].");
@@ -57,6 +57,7 @@ internal sealed class HostParts<TState> : IDisposable
         Users = new UserList(Database, settings.IdentifyUser, Logger);
         SignIns = new SignInList(Database);
         (Rooms, Devices) = (new RoomList(Database, settings.ConsumerBuild), new DeviceList(Database, Users));
+        Claim = new SchemaClaim(Database, settings.StoreName, settings.HasOwner);
         Deletions = new DeletionList(Database, Time);
         DutyList = new DutyList(Database);
         DecidedKinds = new DecidedKinds<TState>(settings, Database);
@@ -67,9 +68,11 @@ internal sealed class HostParts<TState> : IDisposable
         Files = settings.CreateFileStorage is { } create
             ? new HostFiles(new FileList(Database), create(), Options, Time)
             : null;
+        DecidedFiles = new DecidedFiles(Database);
         KeptFiles = Files is null ? null : new KeptFiles(Files, Scopes, Time, settings.KeptFiles);
         try
         {
+            Claim.TakeAsync(Rooms).GetAwaiter().GetResult();
             CheckKeyAsync().GetAwaiter().GetResult();
             Users.IndexAllAsync().GetAwaiter().GetResult();
             DecidedKinds.NoteBuildAsync(Time.GetUtcNow()).GetAwaiter().GetResult();
@@ -113,6 +116,8 @@ internal sealed class HostParts<TState> : IDisposable
 
     public RoomList Rooms { get; }
 
+    public SchemaClaim Claim { get; }
+
     public UserList Users { get; }
 
     public SignInList SignIns { get; }
@@ -136,6 +141,8 @@ internal sealed class HostParts<TState> : IDisposable
 
     /// <summary>Set if <see cref="Files"/> is.</summary>
     public KeptFiles? KeptFiles { get; }
+
+    public DecidedFiles DecidedFiles { get; }
 
     public TimeProvider Time { get; }
 

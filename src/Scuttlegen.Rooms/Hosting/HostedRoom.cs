@@ -134,6 +134,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
         {
             Room = name,
             Genesis = host.Settings.HasOwner ? listed.Genesis : null,
+            NeedsNoOwner = true,
             StorageFactory = _ => host.Database.CreateLog(listed, cause => lost.TrySetException(cause)),
             Hosting = new StoreHosting<TState>(log => work = new RoomWork<TState>(host, listed, log, watched?.DecidedEnd ?? 0, earlier))
             {
@@ -143,6 +144,7 @@ internal sealed class HostedRoom<TState> : IAsyncDisposable
                 FindTroubles = () => work?.Troubles ?? HostTroubles.None,
                 IsFilled = () => work?.Mirrors?.IsFilled != false,
                 MayConfirm = gate.MayConfirm,
+                SendsOnlyConfirmations = host.Settings.HasAuthority,
                 Checkpoints = host.Settings.Checkpoints,
                 WasInterrupted = listed.WasInterrupted,
                 KnownUpdates = listed.Updates,

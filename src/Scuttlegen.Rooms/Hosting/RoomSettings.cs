@@ -64,6 +64,15 @@ internal sealed record RoomSettings<TState>(
     /// <summary>Whether the state has access control. If not, rooms have no genesis, and the host writes nothing into them.</summary>
     public bool HasOwner => _access is not null;
 
+    public string StoreName => Table.StoreName;
+
+    public bool HasAuthority => Table.HasAuthority;
+
+    /// <summary>Whether the host can encode the state and refuse updates, as checkpoints and the limit of the state need.</summary>
+    public bool CanBoundState => Table is { HasAuthority: true, StateVersion: > 0 };
+
+    private ReplayTable<TState> Table => field ??= CreateTable();
+
     /// <summary>Changes if closed rooms may have new work: with the names of effects, and the code of projections and duties.</summary>
     public string ConsumerBuild => string.Join(' ', (IEnumerable<string>)
     [
@@ -71,7 +80,7 @@ internal sealed record RoomSettings<TState>(
         .. Projections.Select(static projection => projection.Build),
         .. Effects.Select(static effect => Uri.EscapeDataString(effect.Name)).Order(StringComparer.Ordinal),
 
-        // A database that 0.4.0 has left lists no doubts. It lacks this mark, so each room is opened once to list them.
+        // A migration: a database that 0.4.0 has served last lacks this mark, and lists no doubts. Each room is opened once to list them.
         .. Effects.Take(1).Select(static _ => "+doubts"),
         .. Duties.Build,
         .. Checkpoints?.Horizon is { } horizon ? [$"+{horizon}"] : (string[])[],

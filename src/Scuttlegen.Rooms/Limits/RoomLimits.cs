@@ -17,7 +17,7 @@ internal sealed class RoomLimits<TState>(HostParts<TState> host) : IRoomLimits
 
     public long MaxLoadedBytes => host.Settings.MaxLoadedBytes;
 
-    public long? MaxStateBytes => host.Options.MaxStateBytes;
+    public long? MaxStateBytes => host.Settings.CanBoundState ? host.Options.MaxStateBytes : null;
 
     public bool IsFull { get; set; }
 

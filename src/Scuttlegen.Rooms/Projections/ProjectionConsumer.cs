@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Scuttlegen.Hosting;
 
 namespace Scuttlegen.Rooms;
@@ -22,6 +23,9 @@ internal sealed class ProjectionConsumer<TState>(
     private string? _logged;
 
     public required Action<Exception> LogFailure { get; init; }
+
+    /// <summary>At least four bytes that are as good as random, and that tell the store from others with its name.</summary>
+    public required ReadOnlyMemory<byte> Identity { get; init; }
 
     /// <summary>Limits the writes that run at a time in the whole host.</summary>
     public SemaphoreSlim? Turns { get; init; }
@@ -101,11 +105,15 @@ internal sealed class ProjectionConsumer<TState>(
         {
             // The projection may block its thread, or ignore the cancellation.
             var projection = _projection ??= create();
-            var isResumed = resumes > _resumesUsed;
+            var point = new ProjectionPoint(next.Position.Updates, IsResumed: resumes > _resumesUsed)
+            {
+                Identity = BinaryPrimitives.ReadUInt32BigEndian(Identity.Span),
+                History = log.HasAuthority ? (uint)next.Position.Revision : 0,
+                HasParted = (updates, history) => log.HasPassedWithout(updates, hash => (uint)hash == history),
+            };
             await scopes.RunAsync(room, userId: null, WriteAsync).WaitAsync(cancellationToken).ConfigureAwait(false);
 
-            Task WriteAsync(IServiceProvider services) =>
-                projection.WriteAsync(next.State, next.Position.Updates, isResumed, services, cancellationToken);
+            Task WriteAsync(IServiceProvider services) => projection.WriteAsync(next.State, point, services, cancellationToken);
         }
         catch (IncompleteProjectionException)
         {

@@ -36,6 +36,7 @@ internal sealed class ProjectionService<TState>(string name, IRoomProjection<TSt
                 var consumer = new ProjectionConsumer<TState>(log, number: 0, () => projection, scopes, room: "", LongestPause)
                 {
                     LogFailure = failure => _logger.TableNotWritten(failure, name),
+                    Identity = log.StoreId.ToBytes(),
                 };
                 _opening = new Opening(log, consumer, new ConsumerRunner<TState>(log, [consumer], earlier: []));
                 await _opening.Runner.RunAsync(stoppingToken).ConfigureAwait(false);

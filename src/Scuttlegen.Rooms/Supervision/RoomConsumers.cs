@@ -8,11 +8,11 @@ internal sealed class RoomConsumers<TState> : IRoomWork
     private readonly List<ProjectionConsumer<TState>> _projections;
     private readonly TimeSpan _stuckAfter;
 
-    public RoomConsumers(HostParts<TState> host, string room, FinalLog<TState> log, Consumer? mirrors, List<Backlog> earlier)
+    public RoomConsumers(HostParts<TState> host, ListedRoom room, FinalLog<TState> log, Consumer? mirrors, List<Backlog> earlier)
     {
         _stuckAfter = host.Options.StuckAfter;
         _projections = host.Consumers.CreateProjections(room, log);
-        Consumer?[] all = [.. host.Consumers.CreateEffects(room, log), .. _projections, mirrors];
+        Consumer?[] all = [.. host.Consumers.CreateEffects(room.Name, log), .. _projections, mirrors];
         Runner = new ConsumerRunner<TState>(log, all.OfType<Consumer>(), earlier);
     }
 

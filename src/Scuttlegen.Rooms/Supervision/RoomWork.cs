@@ -34,7 +34,7 @@ internal sealed class RoomWork<TState>
 
         if (decisions.HasDatabase || host.Options.KeepHistory is not null)
             Pruner = new Pruner<TState>(log, _lender, decisions, Missed, host);
-        Consumers = new RoomConsumers<TState>(host, room.Name, log, Mirrors, earlier);
+        Consumers = new RoomConsumers<TState>(host, room, log, Mirrors, earlier);
         All = [.. ((IRoomWork?[])[Consumers, _decider, Missed, .. Mirrors?.Reports ?? [], Pruner, .. _schedules]).OfType<IRoomWork>()];
     }
 

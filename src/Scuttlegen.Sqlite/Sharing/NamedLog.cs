@@ -10,7 +10,7 @@ namespace Scuttlegen.Sqlite;
 /// <param name="name">The store's name in it.</param>
 /// <param name="movedFrom">The full path of the log that moves in, if any.</param>
 internal sealed partial class NamedLog(string path, string name, string? movedFrom)
-    : IFeedStorage, ICutStorage, ISavedStates, IKeyValueStorage, ICopyAware, IHighWaterMarks, IErasableStorage
+    : IFeedStorage, ISavedStates, ICopyAware, IHighWaterMarks
 {
     private const string Head = "head", Replays = "replays", Proofs = "proof/", Values = "value/";
 

@@ -258,7 +258,8 @@ internal sealed partial class DeviceRoom<TStore>(
         var sync = store.Sync;
         _leases = 0;
         _ended.TrySetResult();
-        await store.DisposeAsync().ConfigureAwait(false);
+        var closing = store.DisposeAsync().AsTask();
+        await closing.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         try
         {
             var status = sync.Status;
@@ -282,6 +283,9 @@ internal sealed partial class DeviceRoom<TStore>(
         }
 
         Closed?.Invoke();
+
+        // It throws if updates are lost.
+        await closing.ConfigureAwait(false);
     }
 
     private void NoteForgotten()

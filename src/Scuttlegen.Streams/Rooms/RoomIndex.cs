@@ -10,7 +10,7 @@ namespace Scuttlegen.Rooms;
 /// Tabs share the records, and one may overwrite the count of another. So a tab also marks each room in which it may have unsent work,
 /// with the key <c>unsent/SOURCE/SESSION/ROOM</c>. Only that tab deletes its mark, until it has ended.
 /// </remarks>
-internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDisposable
+internal sealed class RoomIndex(IFeedStorage values, Source self) : IAsyncDisposable
 {
     /// <summary>The name of the storage. No room can have it.</summary>
     public const string Name = "_rooms";
@@ -33,9 +33,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public static async Task<RoomIndex> OpenAsync(StoreOptions options)
     {
         var storage = options.StorageFactory(options);
-        var values = storage as IKeyValueStorage
-            ?? throw new InvalidOperationException($"The storage of a room set must implement {nameof(IKeyValueStorage)}.");
-        return new RoomIndex(values, await storage.OpenAsync(RoomMessage.Store).ConfigureAwait(false));
+        return new RoomIndex(storage, await storage.OpenAsync(RoomMessage.Store).ConfigureAwait(false));
     }
 
     /// <summary>Returns a number that grows with each call. It tells which of two copies of a record is newer.</summary>
@@ -164,7 +162,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
     public ValueTask WriteSaltAsync(byte[] salt) => values.WriteValueAsync(Salt, salt);
 
     /// <summary>The rooms may share their file with the index.</summary>
-    public ValueTask RemoveRemainsAsync() => (values as IErasableStorage)?.RemoveRemainsAsync() ?? default;
+    public ValueTask RemoveRemainsAsync() => values.RemoveRemainsAsync();
 
     /// <summary>Marks a room, in place of the marks of tabs that have ended.</summary>
     public async Task MarkAsync(string room, IEnumerable<string> replaced)
@@ -187,7 +185,7 @@ internal sealed class RoomIndex(IKeyValueStorage values, Source self) : IAsyncDi
         return keys.ConvertAll(key => (RoomOf(key), key, !open.Exists(tab => key.StartsWith(tab, StringComparison.Ordinal))));
     }
 
-    public ValueTask DisposeAsync() => ((IFeedStorage)values).DisposeAsync();
+    public ValueTask DisposeAsync() => values.DisposeAsync();
 
     private async Task<IReadOnlyDictionary<string, byte[]>> ReadAllAsync(string prefix) => values is ISharedStorage shared
         ? await shared.ReadValuesAsync(prefix).ConfigureAwait(false)

@@ -42,8 +42,8 @@ internal enum RoomMessageType : uint
     Unavailable = 11,
 
     /// <summary>
-    /// The sender knows the types from here to <see cref="ErasedFile"/>. The device's content is 1 if it wants <see cref="Denied"/>. The
-    /// host answers with the other kinds of rooms on this connection, separated by spaces. Its number 1 offers <see cref="Copies"/>.
+    /// The device's content is 1 if it wants <see cref="Denied"/>. The host answers with the other kinds of rooms on this connection,
+    /// separated by spaces.
     /// </summary>
     Hello = 12,
 
@@ -199,8 +199,8 @@ internal readonly record struct RoomMessage(RoomMessageType Type, string Room = 
             var reader = new CborReader(frame);
             reader.ReadArrayHeader(3);
             var message = new RoomMessage((RoomMessageType)reader.ReadUInt32(), reader.ReadString(), reader.ReadBytes().ToArray());
-            var mayHaveNumber = message.Type is RoomMessageType.Hello
-                or RoomMessageType.Challenge or RoomMessageType.Forbidden or RoomMessageType.Unavailable or RoomMessageType.Denied;
+            var mayHaveNumber = message.Type is RoomMessageType.Challenge
+                or RoomMessageType.Forbidden or RoomMessageType.Unavailable or RoomMessageType.Denied;
             if (mayHaveNumber && !reader.IsAtEnd) message = message with { Number = reader.ReadUInt64() };
             return message.Room.Length == 0 || IsName(message.Room) ? message : null;
         }

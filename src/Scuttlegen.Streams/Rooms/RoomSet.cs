@@ -75,6 +75,7 @@ public sealed partial class RoomSet<TStore> : IAsyncDisposable, IRoomSet
         var bound = CallbackContext.Bind(((string Room, StoreOptions Options) given) => configure(given.Room, given.Options));
         _configure = (room, options) => bound((room, options));
         (_open, _indexOptions) = (open, configure(RoomIndex.Name, new StoreOptions()));
+        _indexOptions.RequireStorage();
         _owner = owner;
         _kind = kind;
         (_connection, _createFiles) = connect(_indexOptions, () => _indexOptions.SignerFactory?.Invoke(_indexOptions)

@@ -56,8 +56,8 @@ internal sealed class NetworkRun
     /// <summary>How often each kind of event has happened.</summary>
     public IReadOnlyDictionary<string, int> Seen => _world.Seen;
 
-    /// <summary>How many actions are in no history because the application's code threw for them, by cause.</summary>
-    public Dictionary<string, long> Failures { get; } = [];
+    /// <summary>How many actions are in no history because their authors' stores refused them, by cause.</summary>
+    public Dictionary<string, long> Refusals { get; } = [];
 
     /// <summary>Counts an event.</summary>
     public void See(string what) => _world.See(what);
@@ -67,9 +67,8 @@ internal sealed class NetworkRun
     public void See(int peer, ActionRefusedException refused)
     {
         See("an action refused before it was logged");
-        if (refused.InnerException is null) return;
-        if (MustNotThrow(_peers[peer])) throw LostAction(refused.Message);
-        Failures[refused.Message] = Failures.GetValueOrDefault(refused.Message) + 1;
+        if (refused.InnerException is not null && MustNotThrow(_peers[peer])) throw LostAction(refused.Message);
+        Refusals[refused.Cause.Message] = Refusals.GetValueOrDefault(refused.Cause.Message) + 1;
     }
 
     /// <exception cref="ArgumentException">The version belongs to another store.</exception>

@@ -17,12 +17,12 @@ internal static class RandomActions<TState>
 
     /// <summary>
     /// The actions that the store dispatches, in the order of their names. Those for persons and devices are left out: each store with
-    /// access control has them, so they would change the runs of existing seeds, and lock peers out for good. A store has overloads for
-    /// each action, or with <c>GenericDispatch</c> an interface.
+    /// access control has them, so they would change the runs of existing seeds, and lock peers out for good. A store has an interface
+    /// for each action, or overloads if the action is obsolete.
     /// </summary>
     private static IEnumerable<Type> ActionsOf(Type store) => store
         .GetMethods(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
-        .Where(static method => method.Name is "Dispatch" or "DispatchAsync")
+        .Where(static method => method is { Name: "Dispatch" or "DispatchAsync", IsGenericMethod: false })
         .Select(static method => method.GetParameters()[0].ParameterType)
         .Concat(store.GetInterfaces().Where(face => face.DeclaringType == store).SelectMany(static face => face.GenericTypeArguments))
         .Where(DataMembers.IsAction)

@@ -113,6 +113,14 @@ public sealed class SimulatedNetwork<TStore, TState>
         return _run.Dispatch(peer, action);
     }
 
+    /// <summary>Lets a peer dispatch the action that a function makes from its present state.</summary>
+    /// <inheritdoc cref="Dispatch(int, object)" path="/exception"/>
+    public Stamp Dispatch(int peer, Func<TState, IGossipAction> prepare)
+    {
+        ArgumentNullException.ThrowIfNull(prepare);
+        return Dispatch(peer, prepare(this[peer]));
+    }
+
     /// <summary>Lets a peer dispatch several actions as one update.</summary>
     /// <inheritdoc cref="Dispatch(int, object)" path="/exception"/>
     public Stamp Dispatch(int peer, IGossipAction first, IGossipAction second, params ReadOnlySpan<IGossipAction> more) =>

@@ -16,7 +16,7 @@ public sealed class SimulationResult
     public long Updates { get; internal init; }
 
     /// <summary>How many updates changed nothing, by cause: for example, a guard refused them.</summary>
-    /// <remarks>This includes actions that were not logged because a reducer or a hook threw.</remarks>
+    /// <remarks>This includes actions that were refused at once, and so were not logged.</remarks>
     public ImmutableSortedDictionary<string, long> Unapplied { get; internal init; } = Counts.Empty;
 
     /// <summary>How often each kind of event has happened, such as a crash or a lost frame.</summary>

@@ -50,7 +50,7 @@ internal sealed record StoryRun(Story Story, NetworkRun Network, SimulationExcep
         {
             Networks = 1,
             Updates = process.UpdateCount,
-            Unapplied = SimulationResult.Counts.Add(SimulationResult.Counts.Empty, unapplied.Concat(Network.Failures)),
+            Unapplied = SimulationResult.Counts.Add(SimulationResult.Counts.Empty, unapplied.Concat(Network.Refusals)),
             Events = SimulationResult.Counts.Add(SimulationResult.Counts.Empty, seen),
         };
     }

@@ -38,7 +38,7 @@ public enum StorageRule
     /// <summary><see cref="IHighWaterMarks"/> keeps one mark for each source.</summary>
     HighWaterMarks,
 
-    /// <summary><see cref="ICutStorage"/> returns the cut that was written last, and passes over no batch that a store needs.</summary>
+    /// <summary>The storage returns the cut that was written last, and passes over no batch that a store needs.</summary>
     Cuts,
 
     /// <summary><see cref="IBatchLookup.Read"/> returns exactly the batches of a source that begin in a range, in order.</summary>
@@ -72,4 +72,7 @@ public enum StorageRule
 
     /// <summary>A store that is opened again has the state with which it was closed.</summary>
     Stores,
+
+    /// <summary>A deleted storage holds no batch, proof, cut or value.</summary>
+    Deleting,
 }

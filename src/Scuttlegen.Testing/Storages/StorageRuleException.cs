@@ -43,6 +43,7 @@ public sealed class StorageRuleException : Exception
         StorageRule.Limits => "Call IKeyValueStorage.CheckKey and IKeyValueStorage.CheckValue first.",
         StorageRule.ValueMemory => "Copy a value that stays in memory, both when it is written and when it is read.",
         StorageRule.Concurrency => "Guard what the calls share with a lock, or give each call a connection of its own.",
+        StorageRule.Deleting => "Delete all data of the name, also through an object that was never opened.",
         _ => "The storage passes the calls of this test, but not those of a store. Look for an order of calls that it does not expect.",
     };
 }

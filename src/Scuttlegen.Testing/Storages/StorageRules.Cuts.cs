@@ -3,7 +3,7 @@ using static Scuttlegen.Testing.StorageSamples;
 
 namespace Scuttlegen.Testing;
 
-/// <content>The rules of <see cref="ICutStorage"/>.</content>
+/// <content>The rules of cuts.</content>
 public static partial class StorageRules
 {
     private static async Task CheckCutsAsync(StorageTrial trial)
@@ -23,7 +23,7 @@ public static partial class StorageRules
         ];
         foreach (var cut in cuts)
         {
-            await ((ICutStorage)trial.Storage).WriteCutAsync(cut, new Dictionary<Source, ulong>()).ConfigureAwait(false);
+            await trial.Storage.WriteCutAsync(cut, new Dictionary<Source, ulong>()).ConfigureAwait(false);
             await trial.NowAndAfterReopeningAsync(() => ExpectCutAsync(trial, cut, all)).ConfigureAwait(false);
         }
     }
@@ -37,25 +37,41 @@ public static partial class StorageRules
         await trial.Storage.AppendAsync([Batch(a, 1, 3), Batch(c, 1), Batch(a, 4, 2)]).ConfigureAwait(false);
         await trial.Storage.AppendAsync([Batch(b, 1), Batch(b, 2)]).ConfigureAwait(false);
         if (trial.Storage is ISavedStates states) await states.WriteStateAsync(Bytes(100, 1)).ConfigureAwait(false);
-        if (trial.Storage is IKeyValueStorage values) await values.WriteValueAsync("kept", Bytes(100, 2)).ConfigureAwait(false);
+        await trial.Storage.WriteValueAsync("kept", Bytes(100, 2)).ConfigureAwait(false);
 
         // Sequence 4 of the first feed is in the middle of a batch, which therefore stays.
         var cut = Cut(10, Part(a, 5), Part(b, 2), Part(c, 1));
-        await ((ICutStorage)trial.Storage).WriteCutAsync(cut, new Dictionary<Source, ulong> { [a] = 4, [b] = 2 }).ConfigureAwait(false);
+        await trial.Storage.WriteCutAsync(cut, new Dictionary<Source, ulong> { [a] = 4, [b] = 2 }).ConfigureAwait(false);
         await trial.Storage.AppendAsync([Batch(b, 3)]).ConfigureAwait(false);
         await trial.NowAndAfterReopeningAsync(async () =>
         {
             await ExpectCutAsync(trial, cut, [Batch(c, 1), Batch(a, 4, 2), Batch(b, 3)]).ConfigureAwait(false);
             await ExpectProofsAsync(trial, proof).ConfigureAwait(false);
             if (trial.Storage is ISavedStates) await ExpectStateAsync(trial, []).ConfigureAwait(false);
-            if (trial.Storage is IKeyValueStorage) await ExpectValueAsync(trial, "kept", Bytes(100, 2)).ConfigureAwait(false);
+            await ExpectValueAsync(trial, "kept", Bytes(100, 2)).ConfigureAwait(false);
             if (trial.Storage is IBatchLookup) ExpectRange(trial, b, 1, 3, Batch(b, 3));
         }).ConfigureAwait(false);
     }
 
+    private static async Task CheckDeletingAsync(StorageTrial trial)
+    {
+        await trial.OpenAsync().ConfigureAwait(false);
+        await trial.Storage.RecordAsync(trial.Self, [new StoredProof(NewSource(), Bytes(200, 1))]).ConfigureAwait(false);
+        await trial.Storage.AppendAsync([Batch(trial.Self, 1, 3)]).ConfigureAwait(false);
+        await trial.Storage.WriteCutAsync(Cut(10, Part(trial.Self, 3)), new Dictionary<Source, ulong>()).ConfigureAwait(false);
+        await trial.Storage.WriteValueAsync("deleted", Bytes(100, 2)).ConfigureAwait(false);
+        await trial.CloseAsync().ConfigureAwait(false);
+
+        await trial.Create().DeleteAsync().ConfigureAwait(false);
+        await trial.ReopenAsync().ConfigureAwait(false);
+        await ExpectCutAsync(trial, cut: null, all: []).ConfigureAwait(false);
+        await ExpectProofsAsync(trial).ConfigureAwait(false);
+        await ExpectValueAsync(trial, "deleted", value: null).ConfigureAwait(false);
+    }
+
     private static async Task ExpectCutAsync(StorageTrial trial, StoredCut? cut, StoredBatch[] all)
     {
-        var cuts = (ICutStorage)trial.Storage;
+        var cuts = trial.Storage;
         trial.ExpectSame("ReadCutAsync", Describe(cut), Describe(await cuts.ReadCutAsync().ConfigureAwait(false)));
         await ExpectBatchesAsync(trial, all).ConfigureAwait(false);
 
@@ -64,6 +80,6 @@ public static partial class StorageRules
         trial.ExpectSame("ReadAfterCutAsync", DescribeFeeds(all.Where(IsNeeded)), DescribeFeeds(afterCut.Where(IsNeeded)));
 
         bool IsNeeded(StoredBatch batch) => cut is not { IsLost: false }
-            || !cut.Covered.Any(part => part.Source == batch.Source && part.Covers(LastSequenceOf(batch)));
+            || !cut.Covered.Any(part => part.Source == batch.Source && part.Covers(batch.ReadLastSequence()));
     }
 }

@@ -69,8 +69,7 @@ public static partial class StorageRules
         var later = await Lookup().ReadAfterAsync(saved).ToListAsync().ConfigureAwait(false);
         trial.ExpectSame("ReadAfterAsync", new[] { Batch(b, 2), Batch(a, 2), Batch(b, 3) }.Select(Describe), later.Select(Describe));
 
-        if (trial.Storage is not ICutStorage cuts) return;
-        await cuts.WriteCutAsync(Cut(10, Part(b, 3)), new Dictionary<Source, ulong> { [b] = 3 }).ConfigureAwait(false);
+        await trial.Storage.WriteCutAsync(Cut(10, Part(b, 3)), new Dictionary<Source, ulong> { [b] = 3 }).ConfigureAwait(false);
         await trial.ReopenAsync().ConfigureAwait(false);
         trial.ExpectEqual("the state's place after batches were deleted", null, await Lookup().FindEndAsync(state).ConfigureAwait(false));
         await AppendAsync(Batch(b, 4)).ConfigureAwait(false);

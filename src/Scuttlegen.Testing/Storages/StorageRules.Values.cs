@@ -18,12 +18,12 @@ public static partial class StorageRules
     {
         await trial.OpenAsync().ConfigureAwait(false);
         await ExpectValueAsync(trial, "missing", null).ConfigureAwait(false);
-        await ValuesOf(trial).DeleteValueAsync("missing").ConfigureAwait(false);
+        await trial.Storage.DeleteValueAsync("missing").ConfigureAwait(false);
         var longest = Bytes(IKeyValueStorage.MaxValueBytes, 1);
         (string Key, byte[] Value)[] writes =
             [("longest", longest), ("empty", []), ("shortened", Bytes(9000, 2)), ("shortened", Bytes(3, 3)), ("deleted", Bytes(3, 4))];
-        foreach (var (key, value) in writes) await ValuesOf(trial).WriteValueAsync(key, value).ConfigureAwait(false);
-        await ValuesOf(trial).DeleteValueAsync("deleted").ConfigureAwait(false);
+        foreach (var (key, value) in writes) await trial.Storage.WriteValueAsync(key, value).ConfigureAwait(false);
+        await trial.Storage.DeleteValueAsync("deleted").ConfigureAwait(false);
         await trial.NowAndAfterReopeningAsync(async () =>
         {
             await ExpectValueAsync(trial, "longest", longest).ConfigureAwait(false);
@@ -34,7 +34,7 @@ public static partial class StorageRules
 
         var other = trial.Create(StorageTrial.NewName());
         await trial.OpenAsync(other, StorageTrial.Store).ConfigureAwait(false);
-        var foreign = await ((IKeyValueStorage)other).ReadValueAsync("empty").ConfigureAwait(false);
+        var foreign = await other.ReadValueAsync("empty").ConfigureAwait(false);
         trial.Expect(foreign is null, "a new storage has a value of another one.");
     }
 
@@ -43,7 +43,7 @@ public static partial class StorageRules
         await trial.OpenAsync().ConfigureAwait(false);
         await WriteTrickyKeysAsync(trial).ConfigureAwait(false);
         string[] deleted = ["A", "a/", "a%", "a*", "a_b"];
-        foreach (var key in deleted) await ValuesOf(trial).DeleteValueAsync(key).ConfigureAwait(false);
+        foreach (var key in deleted) await trial.Storage.DeleteValueAsync(key).ConfigureAwait(false);
         await trial.NowAndAfterReopeningAsync(async () =>
         {
             foreach (var (index, key) in TrickyKeys.Index())
@@ -54,11 +54,11 @@ public static partial class StorageRules
     private static async Task CheckListingAsync(StorageTrial trial)
     {
         await trial.OpenAsync().ConfigureAwait(false);
-        var before = await ValuesOf(trial).ListKeysAsync("").ConfigureAwait(false);
+        var before = await trial.Storage.ListKeysAsync("").ConfigureAwait(false);
         await WriteTrickyKeysAsync(trial).ConfigureAwait(false);
         trial.ExpectSame("the list of keys that a new storage had returned", [], before);
-        await ValuesOf(trial).WriteValueAsync("a", Array.Empty<byte>()).ConfigureAwait(false);
-        await ValuesOf(trial).DeleteValueAsync("a.").ConfigureAwait(false);
+        await trial.Storage.WriteValueAsync("a", Array.Empty<byte>()).ConfigureAwait(false);
+        await trial.Storage.DeleteValueAsync("a.").ConfigureAwait(false);
         await trial.NowAndAfterReopeningAsync(async () =>
         {
             foreach (var prefix in (string[])["", "a_", "a\\", "a[", "%", "_", "*", "b", "~", .. TrickyKeys])
@@ -66,7 +66,7 @@ public static partial class StorageRules
                 trial.ExpectSame(
                     $"the keys with the prefix '{prefix}'",
                     TrickyKeys.Where(key => key != "a." && key.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal),
-                    await ValuesOf(trial).ListKeysAsync(prefix).ConfigureAwait(false));
+                    await trial.Storage.ListKeysAsync(prefix).ConfigureAwait(false));
             }
         }).ConfigureAwait(false);
     }
@@ -74,7 +74,7 @@ public static partial class StorageRules
     private static async Task CheckLimitsAsync(StorageTrial trial)
     {
         await trial.OpenAsync().ConfigureAwait(false);
-        var values = ValuesOf(trial);
+        var values = trial.Storage;
         (string What, string Key)[] invalid =
         [
             ("an empty key", ""), ("null", null!), ("a key that is too long", new('k', IKeyValueStorage.MaxKeyLength + 1)),
@@ -115,10 +115,10 @@ public static partial class StorageRules
     {
         await trial.OpenAsync().ConfigureAwait(false);
         var value = Bytes(100, 1);
-        await ValuesOf(trial).WriteValueAsync("written", value).ConfigureAwait(false);
+        await trial.Storage.WriteValueAsync("written", value).ConfigureAwait(false);
         value.AsSpan().Clear();
-        await ValuesOf(trial).WriteValueAsync("read", Bytes(100, 1)).ConfigureAwait(false);
-        (await ValuesOf(trial).ReadValueAsync("read").ConfigureAwait(false)).AsSpan().Clear();
+        await trial.Storage.WriteValueAsync("read", Bytes(100, 1)).ConfigureAwait(false);
+        (await trial.Storage.ReadValueAsync("read").ConfigureAwait(false)).AsSpan().Clear();
         await ExpectValueAsync(trial, "written", Bytes(100, 1)).ConfigureAwait(false);
         await ExpectValueAsync(trial, "read", Bytes(100, 1)).ConfigureAwait(false);
     }
@@ -127,7 +127,7 @@ public static partial class StorageRules
     {
         const int Rounds = 3;
         await trial.OpenAsync().ConfigureAwait(false);
-        var values = ValuesOf(trial);
+        var values = trial.Storage;
         byte[][] written = [.. Enumerable.Range(1, 4).Select(static writer => Bytes(writer * 5000, writer))];
         StoredBatch[] batches = [.. Enumerable.Range(1, Rounds).Select(first => Batch(trial.Self, (ulong)first))];
 
@@ -158,16 +158,14 @@ public static partial class StorageRules
         }
     }
 
-    private static IKeyValueStorage ValuesOf(StorageTrial trial) => (IKeyValueStorage)trial.Storage;
-
     private static async Task WriteTrickyKeysAsync(StorageTrial trial)
     {
-        foreach (var (index, key) in TrickyKeys.Index()) await ValuesOf(trial).WriteValueAsync(key, Bytes(4, index)).ConfigureAwait(false);
+        foreach (var (index, key) in TrickyKeys.Index()) await trial.Storage.WriteValueAsync(key, Bytes(4, index)).ConfigureAwait(false);
     }
 
     private static async Task ExpectValueAsync(StorageTrial trial, string key, byte[]? value)
     {
-        var values = ValuesOf(trial);
+        var values = trial.Storage;
         trial.ExpectEqual($"the value of '{key}'", Describe(value), Describe(await values.ReadValueAsync(key).ConfigureAwait(false)));
         var copy = new byte[value?.Length ?? 0];
         var length = await values.CopyValueAsync(key, copy).ConfigureAwait(false);

@@ -28,13 +28,6 @@ internal static class StorageSamples
         return new(source, ulong.MaxValue - first, header.Written.ToArray(), Bytes(bodyBytes, seed), Bytes(signatureBytes, seed));
     }
 
-    public static ulong LastSequenceOf(StoredBatch batch)
-    {
-        var header = new CborReader(batch.Header.Span);
-        header.ReadArrayHeader();
-        return header.ReadUInt64() + header.ReadUInt64() - 1;
-    }
-
     public static CoveredPart Part(Source source, ulong sequence, bool hasBranches = false) =>
         new(source, sequence, Time: ulong.MaxValue - sequence, Bytes(32, (int)sequence), hasBranches);
 

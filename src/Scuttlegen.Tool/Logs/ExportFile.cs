@@ -60,7 +60,7 @@ internal sealed class ExportFile
 
     private static long Write(string path, FileMode mode, IEnumerable<string> lines)
     {
-        using var file = new FileStream(path, mode, FileAccess.Write, FileShare.ReadWrite);
+        using var file = PrivateFiles.Open(path, mode, FileAccess.Write, FileShare.ReadWrite);
         using var writer = new StreamWriter(file, new UTF8Encoding(false), bufferSize: 64 * 1024) { NewLine = "\n" };
         var count = 0L;
         foreach (var line in lines)

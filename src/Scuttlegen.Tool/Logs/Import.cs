@@ -57,7 +57,8 @@ internal sealed class Import(
 
         StoreOptions Configure(StoreOptions options)
         {
-            options = connect(keys.Configure(settings.Configure(options)));
+            // An import into a peer succeeds only when that peer has all updates, so it needs no storage of its own.
+            options = connect(keys.Configure(settings.Configure(options.UseMemory())));
             return key is null ? options.AllowUnsigned() : options.UseEd25519(key);
         }
     }

@@ -12,11 +12,12 @@ namespace Scuttlegen.Tool.Logs;
 /// the log look like a restored backup.
 /// </param>
 internal sealed class ImportTransaction(SqliteFeedStorage log, IHighWaterMarks? keyMarks)
-    : IFeedStorage, ICutStorage, ICopyAware, IHighWaterMarks
+    : IFeedStorage, ICopyAware, IHighWaterMarks
 {
     private readonly Lock _gate = new();
     private readonly List<StoredBatch> _batches = [];
     private (Source Source, ulong Sequence)? _mark;
+    private Source _self;
 
     /// <summary>Stores what was appended. Call it once, after the store was flushed and before it is closed.</summary>
     /// <param name="warn">Is told if the batches are stored, but a mark is not.</param>
@@ -39,10 +40,15 @@ internal sealed class ImportTransaction(SqliteFeedStorage log, IHighWaterMarks? 
         }
     }
 
+    /// <summary>
+    /// Only the importer's own batches wait. The store appends others when it deletes a branch of a forked feed, and then drops their
+    /// only other copy.
+    /// </summary>
     public ValueTask AppendAsync(IReadOnlyList<StoredBatch> batches, CancellationToken cancellationToken = default)
     {
-        lock (_gate) _batches.AddRange(batches);
-        return ValueTask.CompletedTask;
+        var isOwn = batches.ToLookup(batch => batch.Source == _self);
+        lock (_gate) _batches.AddRange(isOwn[true]);
+        return isOwn.Contains(false) ? log.AppendAsync([.. isOwn[false]], cancellationToken) : ValueTask.CompletedTask;
     }
 
     public ValueTask WriteMarkAsync(Source source, ulong sequence, CancellationToken cancellationToken = default)
@@ -55,8 +61,8 @@ internal sealed class ImportTransaction(SqliteFeedStorage log, IHighWaterMarks? 
         await log.ReadMarkAsync(source, cancellationToken).ConfigureAwait(false),
         keyMarks is null ? 0 : await keyMarks.ReadMarkAsync(source, cancellationToken).ConfigureAwait(false));
 
-    public ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default) =>
-        log.OpenAsync(store, cancellationToken);
+    public async ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default) =>
+        _self = await log.OpenAsync(store, cancellationToken).ConfigureAwait(false);
 
     public ValueTask<string?> DetectCopyAsync(CancellationToken cancellationToken = default) => log.DetectCopyAsync(cancellationToken);
 
@@ -70,7 +76,7 @@ internal sealed class ImportTransaction(SqliteFeedStorage log, IHighWaterMarks? 
         log.ReadProofsAsync(cancellationToken);
 
     public ValueTask RecordAsync(Source self, IReadOnlyList<StoredProof> proofs, CancellationToken cancellationToken = default) =>
-        log.RecordAsync(self, proofs, cancellationToken);
+        log.RecordAsync(_self = self, proofs, cancellationToken);
 
     public ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default) => log.ReadCutAsync(cancellationToken);
 
@@ -80,6 +86,20 @@ internal sealed class ImportTransaction(SqliteFeedStorage log, IHighWaterMarks? 
     public ValueTask WriteCutAsync(
         StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default) =>
         log.WriteCutAsync(cut, forgotten, cancellationToken);
+
+    public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default) =>
+        log.ReadValueAsync(key, cancellationToken);
+
+    public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default) =>
+        log.WriteValueAsync(key, value, cancellationToken);
+
+    public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default) =>
+        log.DeleteValueAsync(key, cancellationToken);
+
+    public ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default) =>
+        log.ListKeysAsync(prefix, cancellationToken);
+
+    public ValueTask DeleteAsync(CancellationToken cancellationToken = default) => ((IFeedStorage)log).DeleteAsync(cancellationToken);
 
     public ValueTask DisposeAsync() => log.DisposeAsync();
 }

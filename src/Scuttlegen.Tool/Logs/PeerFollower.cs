@@ -48,7 +48,7 @@ internal static class PeerFollower
 
     /// <summary>Begins with the copy, stores nothing, and tells of each new update.</summary>
     private sealed class FollowedStorage(PeerId peer, LogReader copy, RoomEncryption encryption, Action<LoggedUpdate> added)
-        : IFeedStorage, ICutStorage
+        : IFeedStorage
     {
         public ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default) =>
             ValueTask.FromResult(Source.NewIncarnation(peer));
@@ -82,12 +82,20 @@ internal static class PeerFollower
 
         public ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default) => ValueTask.FromResult(copy.ReadCut());
 
-        public IAsyncEnumerable<StoredBatch> ReadAfterCutAsync(CancellationToken cancellationToken = default) =>
-            ReadAsync(cancellationToken);
-
         public ValueTask WriteCutAsync(
             StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default) =>
             ValueTask.CompletedTask;
+
+        public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default) => new(result: null);
+
+        public ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default) => new([]);
+
+        public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default) =>
+            ValueTask.CompletedTask;
+
+        public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default) => ValueTask.CompletedTask;
+
+        public ValueTask DeleteAsync(CancellationToken cancellationToken = default) => ValueTask.CompletedTask;
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }

@@ -16,20 +16,7 @@ internal static class KeeperCheck
         // The check looks for its store among the registered ones.
         using var services = new ServiceCollection().AddSingleton<IStoreLifetime>(new OpenKeeper(keeper)).BuildServiceProvider();
         var context = new HealthCheckContext { Registration = Check };
-        var before = keeper.Health;
-        var result = await Check.Factory(services).CheckHealthAsync(context, cancellationToken).ConfigureAwait(false);
-
-        // A degraded relay answers 503. Earlier releases answered 200 if only direct frames were refused, so that is only described.
-        return result.Status == HealthStatus.Degraded && (HasOnlyDirectRefusal(before) || HasOnlyDirectRefusal(keeper.Health))
-            ? HealthCheckResult.Healthy(result.Description, result.Data)
-            : result;
-    }
-
-    private static bool HasOnlyDirectRefusal(StoreHealth health)
-    {
-        var problems = health.Problems.Where(static problem => problem.Severity > ProblemSeverity.Notice).ToList();
-        return problems is [{ Condition: StoreCondition.DirectFramesRefused }]
-            && health.StoringFor <= new StoreCheckOptions().StoringTimeout;
+        return await Check.Factory(services).CheckHealthAsync(context, cancellationToken).ConfigureAwait(false);
     }
 
     private static HealthCheckRegistration Register()

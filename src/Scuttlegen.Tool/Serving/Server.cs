@@ -43,7 +43,7 @@ internal sealed class Server : IAsyncDisposable
         options.Validate();
         var transport = ReadAddresses(options) with { LoggerFactory = log };
         var stores = options.Stores.Select(store => (Options: store, Genesis: Check(store, log))).ToList();
-        Directory.CreateDirectory(options.Data);
+        PrivateFiles.CreateFolder(options.Data);
         var keyFile = options.Key ?? Path.Combine(options.Data, "keeper.key");
         var server = new Server(PeerOf(keyFile));
         try
@@ -118,7 +118,8 @@ internal sealed class Server : IAsyncDisposable
             };
             var site = await WebServer
                 .StartAsync(
-                    "--websocket", webSocket, static _ => { }, pages => pages.MapGossip(GossipPath, endpoint), log, cancellationToken)
+                    "--websocket", webSocket, static _ => { }, pages => pages.MapGossip(GossipPath, endpoint).AllowAnonymous(), log,
+                    cancellationToken)
                 .ConfigureAwait(false);
             _parts.Add(site);
             WebSocket = new UriBuilder(site.Address) { Scheme = Uri.UriSchemeWs, Path = GossipPath }.Uri;

@@ -6,9 +6,8 @@ namespace Scuttlegen.Tool.Values;
 /// <summary>The layouts of actions in wire contract files (<c>WireContract.Shipped.txt</c>), which give the members names.</summary>
 internal sealed class WireContract
 {
-    private const string Header = "# wire contract ";
+    private const string Header = ContractEntry.HeaderStart;
     private const string Shipped = "WireContract.Shipped.txt";
-    private const string Removed = "*REMOVED*";
 
     private readonly Dictionary<string, Layout> _kinds = new(StringComparer.Ordinal);
 
@@ -25,8 +24,9 @@ internal sealed class WireContract
             var hasHeader = false;
             foreach (var (number, line) in TextFile.ReadLines(path, "The wire contract"))
             {
-                if (line[0] == '#') hasHeader |= line.StartsWith(Header, StringComparison.Ordinal);
-                else if (hasHeader) contract.Add(line, path, number);
+                var entry = new ContractEntry(line);
+                if (entry.IsCommentOrEmpty) hasHeader |= entry.IsHeader;
+                else if (hasHeader) contract.Add(entry, path, number);
                 else throw new UsageException($"'{path}' is no wire contract: it does not begin with '{Header}…'. Name {Shipped}.");
             }
         }
@@ -37,15 +37,11 @@ internal sealed class WireContract
     /// <summary>The layout of a kind; <see langword="null"/> if no file has it.</summary>
     public Layout? Find(string kind) => _kinds.GetValueOrDefault(kind);
 
-    private void Add(string line, string path, int number)
+    private void Add(ContractEntry entry, string path, int number)
     {
         // Logs hold updates of removed kinds for ever. Other lines that begin with a star, such as those of draws and states, name no kind.
-        if (line.StartsWith(Removed, StringComparison.Ordinal)) line = line[Removed.Length..].TrimStart();
-        if (line.StartsWith('*')) return;
-        var end = 0;
-        var kind = QuotedText.Unquote(line, ref end);
-        var layout = line.IndexOf(" [", end, StringComparison.Ordinal);
-        if (kind is null || layout < 0 || Layout.Parse(line, layout + 1) is not { } read)
+        if (entry.Text.Replace(ContractEntry.Removed, "", StringComparison.Ordinal).StartsWith('*')) return;
+        if (entry is not { Name: { } kind, TypeEnd: >= 0 } || Layout.Parse(entry.Text, entry.TypeEnd + 1) is not { } read)
             throw new UsageException(
                 $"'{path}', line {number}: this is no kind with its members: \"kind\" Namespace.Type [Member:type, …].");
         _kinds[kind] = read;

@@ -79,7 +79,7 @@ internal static class StoreSymbols
             MemberBindingExpressionSyntax binding => binding.Name,
             var other => other as SimpleNameSyntax,
         };
-        return name?.Identifier.ValueText is "Dispatch" or "DispatchAsync" or "CanDispatch";
+        return name?.Identifier.ValueText is "Dispatch" or "DispatchAsync" or "CanDispatch" or "TryDispatch" or "TryDispatchAsync";
     }
 
     /// <summary>The type on which a method is called, even if the call does not compile.</summary>

@@ -35,10 +35,10 @@ public sealed class AllFixesTests
     // Their findings need generated code, a wire contract, Fluxor, JSON or an error of the compiler. Other tests compile their results.
     private static readonly string[] NeedMore =
     [
-        nameof(DeclareCodecFix), nameof(DrawsAsFix), nameof(EnumNumbersFix), nameof(GenericDispatchFix), nameof(FluxorReducerFix),
+        nameof(DeclareCodecFix), nameof(DrawsAsFix), nameof(EnumNumbersFix), nameof(FluxorReducerFix),
         nameof(LambdaReducerFix), nameof(InitialStateFix), nameof(WireContractFix), nameof(UnionFix), nameof(InitAccessorFix),
         nameof(ChainedChangeFix), nameof(CreateDeclarationFix), nameof(UnmarkedMethodFix), nameof(TypeFormFix), nameof(StateRecordFix),
-        nameof(ListShuffleFix), nameof(AddRangeFix), nameof(AllRulesSinceFix),
+        nameof(ListShuffleFix), nameof(ClockOrderFix),
     ];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -37,7 +37,7 @@ public sealed class AllRulesSinceFixTests
         Assert.Equal(("SCUT0033", DiagnosticSeverity.Error), (error.Id, error.Severity));
 
         var offered = new List<CodeAction>();
-        await new AllRulesSinceFix().RegisterCodeFixesAsync(new CodeFixContext(rows, error, (fix, _) => offered.Add(fix), Cancel));
+        await new SinceVersionFix().RegisterCodeFixesAsync(new CodeFixContext(rows, error, (fix, _) => offered.Add(fix), Cancel));
         var change = (await Assert.Single(offered).GetOperationsAsync(Cancel)).OfType<ApplyChangesOperation>().Single();
 
         var changed = change.ChangedSolution.GetDocument(store.Id)!;

@@ -49,7 +49,7 @@ public sealed class DrawFixTests
 
     [Theory]
     [InlineData("return s with { Likes = s.Likes.Increment(a.By) };")]
-    [InlineData("return s with { Likes = Like(s.Likes, a) };")]
+    [InlineData("return s with { Likes = Like(a, s.Likes) };")]
     public Task A_counter_gets_the_source_of_the_update(string body) =>
         Of(body, "s.Likes.Merge(other.State.Likes).Value == 2").AssertFixGivesAsync("SCUT4007", "True");
 
@@ -95,7 +95,7 @@ public sealed class DrawFixTests
             [Reducer] public static Game On(Game s, Dealt a) { {{body}} }
             static int Roll(Random dice) => dice.Next();
             static ImmutableList<int> Mix(ImmutableList<int> deck) => [.. deck.Shuffle()];
-            static GCounter Like(GCounter likes, Dealt a) => likes.Increment(a.By);
+            static GCounter Like(Dealt a, GCounter likes) => likes.Increment(a.By);
         }
 
         [GossipStore(typeof(Game))] public sealed partial class GameStore;

@@ -49,19 +49,19 @@ internal static class FixExamples
     public static readonly FixExample[] Safe =
     [
         new(nameof(AsyncSubscriberFix), "SCUT0045"),
-        new(nameof(ClockOrderFix), "SCUT4017", Shipped: ShippedDone),
+        new(nameof(ClockOrderFix), "SCUT3026", Reducing("S On(S s, Done a) => s;"), ShippedDone + "*STORE*\"TheStore\""),
         new(nameof(DrawsAsFix), "SCUT3022", Reducing("S On(S s, Done a, ReplayContext c) => new(c.Next());"), ShippedDraws),
         new(nameof(EnumNumbersFix), "SCUT3011", "public enum E { New, B } [GossipAction] public sealed partial record A(E Value);",
             "\"A\" A [Value:int32]\n*TYPE*\"A\" @0 enum E:int32(B=0)"),
         new(nameof(FluxorReducerFix), "SCUT0024"),
         new(nameof(FreezeFix), "SCUT2005"),
-        new(nameof(GenericDispatchFix), "SCUT0036", Reducing("S On(S s, object a) => s;")
-            + string.Concat(Enumerable.Range(0, 50).Select(static i => $"[GossipAction] public sealed partial record A{i};"))),
         new(nameof(ImmutableMemberFix), "SCUT3006"),
         new(nameof(ImmutableMemberFix), "SCUT4002", Done + Reducer + "public sealed record S(List<int> Items);"),
         new(nameof(InitialStateFix), "SCUT0009", Done + Store + Reducer + "public sealed record S(string Text);"),
         new(nameof(LambdaReducerFix), "CS0592", Reducing("Func<S, Done, S> On = (s, a) => s;")),
-        new(nameof(ListShuffleFix), "CS0411", "static class C { static void M(ReplayContext c, List<int> deck) { c.Shuffle(deck); } }"),
+        new(nameof(ListShuffleFix), "CS0411", """
+            static class C { static List<int> M(ReplayContext c, List<int> deck) { c.Shuffle(deck); return deck; } }
+            """),
         new(nameof(PartialFix), "SCUT0001", "[GossipAction] public sealed record Done;"),
         new(nameof(ReducerFix), "SCUT0005", Counter + "public class R { [Reducer] public S On(S s, Done a) => s; }"),
         new(nameof(ReducerFix), "SCUT0005", Reducing("S On(Done a, S s) => s;")),
@@ -84,20 +84,8 @@ internal static class FixExamples
     public static readonly FixExample[] NeedChoice =
     [
         new(nameof(ActionIndexFix), "SCUT4026") { ChangesResult = true },
-        new(nameof(AllRulesSinceFix), "SCUT0033", AllRulesSinceFixTests.Shop + Store),
-        new(nameof(AddRangeFix), "SCUT4015", """
-            using Scuttlegen.Crdt;
-            [GossipAction] public sealed partial record A(System.Collections.Immutable.ImmutableArray<int> Ids);
-            public static class R
-            {
-                [Reducer]
-                public static ORSet<int> On(ORSet<int> s, A a, ReplayContext c)
-                {
-                    foreach (var id in a.Ids) s = s.Add(id, Dot.From(c));
-                    return s;
-                }
-            }
-            """) { ChangesResult = true },
+        new(nameof(SinceVersionFix), "SCUT0033", AllRulesSinceFixTests.Shop + Store),
+        new(nameof(SinceVersionFix), "SCUT4020"),
         new(nameof(CapturedCallFix), "SCUT0055"),
         new(nameof(ChainedChangeFix), "SCUT4027", "using Scuttlegen.Crdt; " + Done + """
             [CrdtState] public sealed partial record S(GSet<int> Seen)
@@ -105,7 +93,6 @@ internal static class FixExamples
                 [Reducer] public static S On(S s, Done a) => s.With(seen: s.Seen.Add(1).Value.Add(2));
             }
             """) { ChangesResult = true },
-        new(nameof(ClockOrderFix), "SCUT4017"),
         new(nameof(CopyFix), "SCUT4008") { ChangesResult = true },
         new(nameof(CountedIdFix), "SCUT4025") { ChangesResult = true },
         new(nameof(CreateDeclarationFix), "SCUT0003", Counter),
@@ -159,9 +146,9 @@ internal static class FixExamples
         new(nameof(UnmarkedMethodFix), "SCUT0049", Reducing("S On(S s, Done a) => s; public static bool CanDo(S s, Done a) => s.V < 1;")),
         new(nameof(ValueEqualityFix), "SCUT1012", Reducing("S On(S s, Done a) => new(ReferenceEquals(s, S.Initial) ? 1 : 2);")),
         new(nameof(WireContractFix), "SCUT3011", Renamed, "\"A\" A [Old:int32]"),
-        new(nameof(WireContractFix), "SCUT3012", "", ShippedDone),
+        new(nameof(WireContractFix), "SCUT3012", "public sealed record S(int V);", ShippedDone),
         new(nameof(WireContractFix), "SCUT3013",
-            "[GossipAction] public sealed partial record Done { public Guid Id { get; init; } = Guid.NewGuid(); }", ShippedDone),
+            "[GossipAction] public sealed partial record Done { public int Id { get; init; } = Math.Max(1, 2); }", ShippedDone),
         new(nameof(WireContractFix), "SCUT3022", Counter + Reducer, ShippedDraws),
         new(nameof(WireContractFix), "SCUT3024", Counter.Replace("(S)", "(S), StateVersion = 2") + Reducer,
             ShippedDone + "*STATE*\"TheStore\" 1 S[Text:text]"),

@@ -25,7 +25,7 @@ public sealed class MissingReducerTests
             public static Game Initial { get; } = new([], new());
         }
 
-        [GossipStore(typeof(Game), GenericDispatch = true)]
+        [GossipStore(typeof(Game))]
         public sealed partial class GameStore
         {
             [Reducer] public static Game On(Game game, Up action) => game with { Value = 1 };
@@ -35,12 +35,10 @@ public sealed class MissingReducerTests
 
         """;
 
-    [Theory]
-    [InlineData("true")]
-    [InlineData("false")]
-    public async Task A_failing_call_says_that_no_reducer_takes_the_action(string isGeneric)
+    [Fact]
+    public async Task A_failing_call_says_that_no_reducer_takes_the_action()
     {
-        var source = Types.Replace("true", isGeneric, StringComparison.Ordinal) + """
+        var source = Types + """
             [GossipAction] public sealed partial record Faulty;
             partial class GameStore
             {
@@ -58,7 +56,7 @@ public sealed class MissingReducerTests
                     this.DispatchAsync(new Moved());
                     this.Dispatch(state => state);
                     this.Dispatch(new Unknown());
-                    this.Dispatch(any);
+                    this.Dispatch(any); // SCUT0047
                     this.Dispatch();
                     any.Dispatch(new Reset());
                 }

@@ -10,7 +10,6 @@ public sealed class ObservationFixTests
 {
     private const string Rule = RuleIds.ObservedFromState;
     private const string Shop = """
-        using Scuttlegen.Extensions;
         public sealed record Cart(ORSet<string> Items) { public static Cart Initial => new(ORSet<string>.Empty); }
         public sealed record Shop(Cart Cart);
         [GossipAction] public sealed partial record Added(string Item);
@@ -55,7 +54,6 @@ public sealed class ObservationFixTests
         {
             var application = CrdtProgram.Of(
                 $$"""
-                using Scuttlegen.Extensions;
                 sealed record S({{type}} M);
                 [GossipAction] sealed partial record Wrote(string Text);
                 [GossipAction] sealed partial record TookBack(string Text);
@@ -91,7 +89,8 @@ public sealed class ObservationFixTests
         var application = CrdtProgram.Of(Shop, """
             await using var store = await Shops.OpenAsync();
             var state = store.Dispatch(new Added("tea"));
-            store.Dispatch(new Removed("tea", "guest"));
+            try { store.Dispatch(new Removed("tea", "guest")); return "not refused"; }
+            catch (ActionRefusedException) { }
             await store.DispatchAsync(shop => new Removed(By: "ann", Item: "milk"));
             return $"{store.State.Cart.Items} {store.CanDispatch(new Removed("tea"))}";
             """);
@@ -241,9 +240,9 @@ public sealed class ObservationFixTests
     }
 
     [Theory]
-    [InlineData("Change", 2)]
-    [InlineData("Update", 0)]
-    public async Task An_import_that_the_fix_adds_captures_no_method_of_the_user(string name, int offers)
+    [InlineData("Change")]
+    [InlineData("Update")]
+    public async Task The_fix_adds_no_import_that_could_capture_a_method_of_the_user(string name)
     {
         var application = CrdtProgram.Of($$"""
             using Helpers;
@@ -262,7 +261,8 @@ public sealed class ObservationFixTests
                 }
             }
             """);
-        Assert.Equal(offers, (await application.OffersAsync(Rule)).Count);
+        await ApplyAsync(application, offer: 0);
+        Assert.DoesNotContain("Scuttlegen.Extensions", await application.ReadAsync(CrdtProgram.File), StringComparison.Ordinal);
     }
 
     private static string UnguardedShopThatRemoves(string item) => Shop

@@ -89,7 +89,7 @@ public sealed class WireContractFixTests
         [GossipAction("a")] public sealed partial record A;
         public sealed record S(int V) { public static S Initial { get; } = new(0); }
         public static class R { [Reducer] public static S M(S state, A action) => state; }
-        [{|SCUT3024:GossipStore(typeof(S), StateVersion = 2)|}] public sealed partial class Store1;
+        [{|SCUT3024:GossipStore(typeof(S), StateVersion = 2, OrdersByClock = false)|}] public sealed partial class Store1;
         """,
         [(Shipped, "# wire contract 2\n\"a\" A []\n*STATE*\"Store1\" 1 S[Text:text]\n*STATE*\"Store1\" 2 S[V:int32]\n")],
         [(Shipped, "# wire contract 2\n\"a\" A []\n*STATE*\"Store1\" 2 S[V:int32]\n")],

@@ -278,7 +278,6 @@ public sealed class GeneratedCallTests
         var built = await Analysis.BuildAsync(program);
         Analysis.AssertMarked(source, built);
         Analysis.AssertMarked(source, await Analysis.RunAsync(program, analyzers: [new EffectAnalyzer()]));
-        Assert.All(built, found =>
-            Assert.Equal(found.Id == RuleIds.RuntimeVersion ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning, found.Severity));
+        Assert.All(built, static found => Assert.Equal(DiagnosticSeverity.Error, found.Severity));
     }
 }

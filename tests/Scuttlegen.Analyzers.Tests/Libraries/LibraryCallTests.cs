@@ -42,7 +42,7 @@ public sealed class LibraryCallTests : IDisposable
     }
 
     [Fact]
-    public async Task A_warning_names_the_call_and_shows_the_path_through_all_assemblies()
+    public async Task An_error_names_the_call_and_shows_the_path_through_all_assemblies()
     {
         var inner = _folder.Add(LibraryFolder.Library("Inner", Impure));
         var outer = LibraryFolder.Library("Outer", "public static class Log { public static long Mark() => Stamps.Next(); }");
@@ -51,7 +51,7 @@ public sealed class LibraryCallTests : IDisposable
 
         var found = Assert.Single(await Analysis.BuildAsync(program.AddReferences(inner, _folder.Add(outer.AddReferences(inner)))));
 
-        Assert.Equal(DiagnosticSeverity.Warning, found.Severity);
+        Assert.Equal(DiagnosticSeverity.Error, found.Severity);
         Assert.StartsWith(
             "Reducer 'Apply' reads the clock with 'Log.Mark' (Apply → Marks.Of → Log.Mark → Stamps.Next → DateTime.UtcNow)",
             found.GetMessage(null));

@@ -12,6 +12,8 @@ internal sealed partial class Application
 {
     public IEnumerable<Document> Documents => Project.Documents;
 
+    public IEnumerable<TextDocument> AdditionalFiles => Project.AdditionalDocuments;
+
     public Application With(Document file, SourceText text) => With(_solution.WithDocumentText(file.Id, text));
 
     public Application WithSymbol(string symbol) =>

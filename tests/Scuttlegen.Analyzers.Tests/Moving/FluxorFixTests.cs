@@ -59,7 +59,9 @@ public sealed class FluxorFixTests
     public async Task Lambdas_become_methods(string before, string after) => Assert.Equal(Usings + Marked(after) + State, await FixAsync("CS0592", Marked(before)));
 
     [Theory]
-    [InlineData("public sealed record Board(string Title, int? Best, int[] Rows, bool IsOpen = true);", "new(\"\", null, [])")]
+    [InlineData(
+        "public sealed record Board(string Title, int? Best, System.Collections.Immutable.ImmutableArray<int> Rows, bool IsOpen = true);",
+        "new(\"\", null, [])")]
     [InlineData("public sealed record Board\n{\n    public int Size { get; init; }\n\n    private Board() { }\n}", "new()")]
     public async Task A_state_gets_its_first_value(string board, string value)
     {

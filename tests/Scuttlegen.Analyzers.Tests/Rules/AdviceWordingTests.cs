@@ -12,7 +12,9 @@ public sealed class AdviceWordingTests
 
     [Theory]
     [InlineData(Reducer, "contextualize it before Dispatch", "contextualize it before Dispatch")]
-    [InlineData(Reducer, "context.Timestamp.Year", "use 'context.Timestamp.Year'")]
+    [InlineData(Reducer, "context.Timestamp.Year", "use 'context.Timestamp.Year', with the parameter 'ReplayContext context'")]
+    [InlineData(Reducer, "pass CultureInfo.InvariantCulture", "pass CultureInfo.InvariantCulture, with 'using System.Globalization'")]
+    [InlineData(Reducer, "call ToImmutableArray", "call ToImmutableArray, with 'using System.Collections.Immutable'")]
     [InlineData(Foreign, "ask the Subscriber table", "ask the Subscriber table")]
     [InlineData(Foreign, "take it from the billing context. It is stored", "take it from the billing context. It is stored")]
     [InlineData(Foreign, "pass Shop.SortOrder<int>.Default", "pass Shop.SortOrder<int>.Default")]

@@ -94,7 +94,7 @@ public sealed class CapturedCallTests
 
     [Theory, AllCases]
     [InlineData(Call, "Call 'Lists.Update'", "10,20,3")]
-    [InlineData(Call, "Call 'ImmutableExtensions.Update', as now", "10,2,3")]
+    [InlineData(Call, "Call 'ImmutableExtensions.Update' (changes old logs, if your method has written them)", "10,2,3")]
     [InlineData("list\n.Update( // first\nchange: n => -n, match: IsSmall)", "Call 'Lists.Update'", "-1,-2,3")]
     public async Task The_fix_names_the_method_that_a_person_chooses(string use, string title, string result)
     {
@@ -114,7 +114,7 @@ public sealed class CapturedCallTests
     public async Task A_method_whose_result_does_not_fit_is_not_offered()
     {
         var offers = await ProgramOf($"{Call}.Add(4)").OffersAsync(RuleIds.CapturedCall);
-        Assert.Equal("Call 'ImmutableExtensions.Update', as now", Assert.Single(offers).Title);
+        Assert.Equal("Call 'ImmutableExtensions.Update' (changes old logs, if your method has written them)", Assert.Single(offers).Title);
     }
 
     [Theory, AllCases]

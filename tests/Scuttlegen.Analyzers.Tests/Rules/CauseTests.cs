@@ -21,7 +21,8 @@ public sealed class CauseTests
         }
         """;
 
-    private const string Advice = "which gives every peer and every replay another time; use 'context.Timestamp.UtcDateTime', passed in by the caller";
+    private const string Advice = "which gives every peer and every replay another time; "
+        + "use 'context.Timestamp.UtcDateTime', passed in by the caller, with the parameter 'ReplayContext context'";
 
     [Theory]
     [InlineData(1, "Reducer 'Apply'")]
@@ -361,16 +362,16 @@ public sealed class CauseTests
         var found = Assert.Single(await Analysis.BuildAsync((path, above + Stamps), Reducer(0), Reducer(1)));
         Assert.Equal("0.cs:5", PlaceOf(found.Location));
         Assert.StartsWith("Reducer 'Reducers0.Apply', like 'Reducers1.Apply', reads the clock", found.GetMessage(null), StringComparison.Ordinal);
-        Assert.EndsWith("use 'context.Timestamp.UtcDateTime'", found.GetMessage(null), StringComparison.Ordinal);
+        Assert.Contains("use 'context.Timestamp.UtcDateTime', with the parameter", found.GetMessage(null), StringComparison.Ordinal);
         Assert.Equal([$"{path}:{4 + above.Count(static letter => letter == '\n')}", "1.cs:5"], found.AdditionalLocations.Select(PlaceOf));
     }
 
     [Theory]
-    [InlineData("0.cs=none", "Stamps.cs:4 Warning 'Apply'")]
+    [InlineData("0.cs=none", "Stamps.cs:4 Error 'Apply'")]
     [InlineData("0.cs=none 1.cs=none", "")]
-    [InlineData("Stamps.cs=none", "0.cs:5 Warning 'Reducers0.Apply'")]
-    [InlineData("1.cs=error", "Stamps.cs:4 Error 'Reducers1.Apply'")]
-    [InlineData("1.cs=error Stamps.cs=error", "Stamps.cs:4 Error 'Reducers1.Apply'")]
+    [InlineData("Stamps.cs=none", "0.cs:5 Error 'Reducers0.Apply'")]
+    [InlineData("0.cs=warning", "Stamps.cs:4 Error 'Reducers1.Apply'")]
+    [InlineData("0.cs=warning Stamps.cs=error", "Stamps.cs:4 Error 'Reducers1.Apply'")]
     [InlineData("0.cs=suggestion 1.cs=suggestion", "Stamps.cs:4 Info 'Reducers0.Apply'")]
     [InlineData("0.cs=suggestion 1.cs=suggestion Stamps.cs=error", "0.cs:5 Info 'Reducers0.Apply'")]
     public async Task An_editorconfig_counts_at_the_reducer_and_at_the_cause(string severities, string expected)
@@ -426,7 +427,14 @@ public sealed class CauseTests
 
         public override bool TryGetDiagnosticValue(SyntaxTree tree, string diagnosticId, CancellationToken cancellationToken, out ReportDiagnostic value)
         {
-            value = _words.GetValueOrDefault(tree.FilePath) switch { "none" => ReportDiagnostic.Suppress, "error" => ReportDiagnostic.Error, "suggestion" => ReportDiagnostic.Info, _ => ReportDiagnostic.Default };
+            value = _words.GetValueOrDefault(tree.FilePath) switch
+            {
+                "none" => ReportDiagnostic.Suppress,
+                "error" => ReportDiagnostic.Error,
+                "warning" => ReportDiagnostic.Warn,
+                "suggestion" => ReportDiagnostic.Info,
+                _ => ReportDiagnostic.Default,
+            };
             return !ofAllRules && _words.ContainsKey(tree.FilePath);
         }
 

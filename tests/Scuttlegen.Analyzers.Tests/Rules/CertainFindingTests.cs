@@ -26,7 +26,6 @@ public sealed class CertainFindingTests
     [InlineData(RuleIds.CapturedCall)]
     [InlineData(RuleIds.RuntimeVersion)]
     [InlineData(RuleIds.DotCollision)]
-    [InlineData(RuleIds.ClockOrder)]
     [InlineData(RuleIds.IgnoredInitializer, "[GossipStore(typeof(Poll))] public sealed partial class Polls;")]
     [InlineData(RuleIds.IgnoredInitial)]
     [InlineData(RuleIds.StructDefaults)]

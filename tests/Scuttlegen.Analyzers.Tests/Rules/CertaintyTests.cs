@@ -35,14 +35,14 @@ public sealed class CertaintyTests
     [Theory]
     [InlineData("Shared.Count++;", RuleIds.StaticWritten, DiagnosticSeverity.Error)]
     [InlineData("Shared.Seen.Add(1);", RuleIds.StaticWritten, DiagnosticSeverity.Error)]
-    [InlineData("Shared.Table ??= [action.By];", RuleIds.StaticWritten, DiagnosticSeverity.Warning)]
-    [InlineData("Shared.Cache[action.By] = 1;", RuleIds.StaticWritten, DiagnosticSeverity.Warning)]
-    [InlineData("(action.By > 0 ? Shared.Seen : new List<int>()).Add(1);", RuleIds.StaticWritten, DiagnosticSeverity.Warning)]
-    [InlineData("(action.By > 0 ? (IRule)new Quiet() : new Counting()).Apply();", RuleIds.StaticWritten, DiagnosticSeverity.Warning)]
+    [InlineData("Shared.Table ??= [action.By];", RuleIds.StaticWritten, DiagnosticSeverity.Error)]
+    [InlineData("Shared.Cache[action.By] = 1;", RuleIds.StaticWritten, DiagnosticSeverity.Error)]
+    [InlineData("(action.By > 0 ? Shared.Seen : new List<int>()).Add(1);", RuleIds.StaticWritten, DiagnosticSeverity.Error)]
+    [InlineData("(action.By > 0 ? (IRule)new Quiet() : new Counting()).Apply();", RuleIds.StaticWritten, DiagnosticSeverity.Error)]
     [InlineData("_ = Plugin.Id;", RuleIds.StaticWritten, DiagnosticSeverity.Info)]
     [InlineData("IRule rule = new Quiet(); rule.Apply();", RuleIds.InputOutput, DiagnosticSeverity.Info)]
     [InlineData("var b = System.Buffers.ArrayPool<int>.Shared.Rent(1); b[0] = 1;", RuleIds.UnsafeMemory, DiagnosticSeverity.Info)]
-    [InlineData("var b = System.Buffers.ArrayPool<int>.Shared.Rent(1); _ = b[0];", RuleIds.UnsafeMemory, DiagnosticSeverity.Warning)]
+    [InlineData("var b = System.Buffers.ArrayPool<int>.Shared.Rent(1); _ = b[0];", RuleIds.UnsafeMemory, DiagnosticSeverity.Error)]
     public async Task Only_a_certain_finding_has_the_full_severity(string statement, string id, DiagnosticSeverity severity)
     {
         var found = await Analysis.BuildAsync(("Test.cs", Programs.Reducer($"{{ {statement} return state; }}", Helpers)));

@@ -40,7 +40,6 @@ public sealed class ChainedChangeTests
     {
         var program = CrdtProgram.Of(
             $$"""
-            using Scuttlegen.Extensions;
             [GossipAction] public sealed partial record Sold;
             [CrdtState] public sealed partial record Day(GCounter A, GCounter B);
             [CrdtState] public sealed partial record Shop(ORMap<int, Day> Days, GCounter All);
@@ -57,6 +56,65 @@ public sealed class ChainedChangeTests
         var found = (await program.FindAsync()).Where(static one => one.Id is RuleIds.ChainedChange or "SCUT4021");
         var messages = string.Concat(found.Select(static one => one.GetMessage(CultureInfo.InvariantCulture)));
         Assert.True(advice is null ? messages.Length == 0 : messages.Contains(advice, StringComparison.Ordinal), messages);
+    }
+
+    [Fact]
+    public Task Several_steps_are_reported_in_each_spelling_and_for_each_value()
+    {
+        (string Type, string Step)[] values =
+        [
+            ("PNCounter", "Increment(c)"), ("ORSet<int>", "Add(1, c)"), ("GSet<int>", "Add(1)"), ("LWWMap<int, int>", "Set(1, 1, c)"),
+            ("ORMap<int, GCounter>", "Update(1, inner => inner.Increment(c))"), ("Day", "With(a: GCounter.Empty.Increment(c))"),
+        ];
+        string[] several =
+        [
+            "v => v.STEP.Value.STEP",
+            "v => { v = v.STEP; return v.STEP; }",
+            "v => { foreach (var _ in a.Many) v = v.STEP; return v.STEP; }",
+            "v => { var last = v.STEP; foreach (var _ in a.Many) last = last.Value.STEP; return last; }",
+            "v => { var (first, _) = (v.STEP, 0); return first.Value.STEP; }",
+            "v => a.Many.Aggregate(v.STEP, (last, _) => last.Value.STEP)",
+            "v => a.Many.Aggregate(v, (held, _) => held.STEP).STEP",
+            "v => Once(v, c).Value.STEP",
+            "v => Once(v.STEP, c)",
+            "v => Twice(v, c)",
+            "v => Stepped(v, c).STEP",
+            "Both",
+        ];
+        string[] single =
+        [
+            "v => v.STEP",
+            "v => Once(v, c)",
+            "v => a.Many.IsEmpty ? v.STEP : Once(v, c)",
+            "v => { var only = v.STEP; v = only; return only; }",
+        ];
+        var changes = several.Select(static change => (change, $" // {RuleIds.ChainedChange}"))
+            .Concat(single.Select(static change => (change, "")));
+        var reducers = values.Index().Select(value => $$"""
+            static class Reducers{{value.Index}}
+            {
+                static RESULT Once(VALUE v, ReplayContext c) => v.STEP;
+                static RESULT Twice(VALUE v, ReplayContext c) { v = v.STEP; return v.STEP; }
+                static VALUE Stepped(VALUE v, ReplayContext c) => v.STEP;
+                [Reducer] public static ORMap<int, VALUE> On(ORMap<int, VALUE> s, Acted a, ReplayContext c)
+                {
+                    RESULT Both(VALUE v) => v.STEP.Value.STEP;
+                    {{string.Concat(changes.Select(static one => $"s = s.Update(1, {one.change});{one.Item2}\n"))}}
+                    return s;
+                }
+            }
+
+            """
+            .Replace("RESULT", value.Item.Type[0] is 'O' or 'D' ? "Mutation<VALUE, VALUE.Delta>" : "Mutation<VALUE, VALUE>")
+            .Replace("VALUE", value.Item.Type)
+            .Replace("STEP", value.Item.Step));
+        return CrdtProgram.ReportsAtMarksAsync(
+            $"""
+            [GossipAction] sealed partial record Acted(ImmutableArray<int> Many);
+            [CrdtState] sealed partial record Day(GCounter A);
+            {string.Concat(reducers)}
+            """,
+            RuleIds.ChainedChange);
     }
 
     private static Application ProgramOf(string body) => CrdtProgram.Of(

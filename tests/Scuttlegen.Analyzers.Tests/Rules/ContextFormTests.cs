@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Scuttlegen.Analyzers.Tests.Testing;
-using Scuttlegen.Extensions;
+using Scuttlegen.Crdt;
 using Xunit;
 
 namespace Scuttlegen.Analyzers.Tests.Rules;
@@ -12,7 +12,7 @@ namespace Scuttlegen.Analyzers.Tests.Rules;
 /// <summary>A write that takes the context has the result, and gets the verdicts, of the method that it forwards to.</summary>
 public sealed class ContextFormTests
 {
-    private const string Usings = "using System.Collections.Immutable; using Scuttlegen.Crdt; using Scuttlegen.Extensions;";
+    private const string Usings = "using System.Collections.Immutable; using Scuttlegen.Crdt;";
 
     [Fact]
     public void The_table_has_every_write_but_the_ranges()
@@ -21,10 +21,17 @@ public sealed class ContextFormTests
         var file = program.SyntaxTrees.Last();
         var model = program.GetSemanticModel(file);
         var called = file.GetRoot(Cancellation).DescendantNodes().OfType<InvocationExpressionSyntax>()
-            .Select(call => (model.GetSymbolInfo(call, Cancellation).Symbol as IMethodSymbol)?.ReducedFrom?.GetDocumentationCommentId());
-        var writes = typeof(CrdtExtensions).GetMethods(BindingFlags.Public | BindingFlags.Static)
-            .Where(static method => method.Name != "AddRange" && method.GetParameters().Any(static given => given.Name == "context"));
-        Assert.Equal(writes.Count(), called.OfType<string>().Distinct().Count());
+            .Select(call => model.GetSymbolInfo(call, Cancellation).Symbol).OfType<IMethodSymbol>()
+            .Where(static method => !method.IsStatic && method.Parameters.Any(static given => given.Name == "context"))
+            .Select(static method => method.OriginalDefinition.GetDocumentationCommentId());
+
+        // Last-writer-wins writes do not forward.
+        var writes = typeof(GCounter).Assembly.GetExportedTypes()
+            .Where(static type => !type.Name.StartsWith("LWW", StringComparison.Ordinal))
+            .SelectMany(static type => type.GetMethods(BindingFlags.Public | BindingFlags.Instance))
+            .Where(static method => method.Name is not ("AddRange" or "SetValue" or "CountOf" or "RightsOf"))
+            .Where(static method => method.GetParameters().Any(static given => given.ParameterType == typeof(ReplayContext)));
+        Assert.Equal(writes.Count(), called.Distinct().Count());
     }
 
     [Theory]
@@ -95,7 +102,6 @@ public sealed class ContextFormTests
             {{string.Join('\n', checks)}}
             return await Task.FromResult(wrong);
             """);
-        await application.EditAsync(static file => "using Scuttlegen.Extensions; " + file);
         Assert.Equal("", await application.RunAsync());
 
         static string Numbered(string write) => write.Replace("#", ", 3", StringComparison.Ordinal);

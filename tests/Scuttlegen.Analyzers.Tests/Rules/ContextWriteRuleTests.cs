@@ -32,16 +32,4 @@ public sealed class ContextWriteRuleTests
             """));
         Assert.True(isReported != found.IsEmpty, string.Join('\n', found));
     }
-
-    [Theory]
-    [InlineData("Set<T>(this LWWRegister<T> register, T value, ReplayContext context)")]
-    [InlineData("Set<T>(this LWWRegister<T> register, T value, in ReplayContext context, int more = 0)")]
-    [InlineData("Set(this LWWRegister<int> register, int value, ReplayContext context)")]
-    public async Task An_applications_own_extension_method_is_still_chosen(string signature) =>
-        Assert.Empty(await Analysis.RunAsync(("Test.cs", $$"""
-            using Scuttlegen.Crdt;
-            using Own;
-            public static class Caller { public static bool Call(ReplayContext context) => LWWRegister<int>.Empty.Set(1, context); }
-            namespace Own { public static class Extensions { public static bool {{signature}} => true; } }
-            """)));
 }

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
 using Scuttlegen.Crdt;
-using Scuttlegen.Extensions;
 
 namespace Scuttlegen.Analyzers.Tests.Rules;
 
@@ -19,8 +18,8 @@ internal sealed record CrdtOperation(MethodInfo Method, CrdtOperation? Nested = 
         .. type.GetMethods(BindingFlags.Public | BindingFlags.Instance).OrderBy(method => method.MetadataToken)
             .Where(method => method.ReturnType == type || method.ReturnType.Name == typeof(Mutation<,>).Name)
             .Where(method => method.Name != "Remove" || CanRemove(type))
+            .Where(method => !Forwards(method))
             .SelectMany(method => method.IsGenericMethod ? WithEachNested(method) : [new CrdtOperation(method)]),
-        .. ExtensionsOf(type),
     ]);
 
     /// <summary>Whether the type has no removal that it refuses.</summary>
@@ -36,20 +35,14 @@ internal sealed record CrdtOperation(MethodInfo Method, CrdtOperation? Nested = 
     public override string ToString() =>
         $"{Method.Name}({string.Join(", ", Method.GetParameters().Select(parameter => parameter.Name))}) {Nested}".TrimEnd();
 
-    private static IEnumerable<CrdtOperation> ExtensionsOf(Type type) =>
-        typeof(ContextWriteExtensions).GetMethods(BindingFlags.Public | BindingFlags.Static).OrderBy(method => method.MetadataToken)
-            .Where(method => method.ReturnType.GenericTypeArguments[0].Name == type.Name)
-            .Select(method => new CrdtOperation(method.MakeGenericMethod(type.GenericTypeArguments)));
+    /// <summary>Of the writes with the context, only those of last-writer-wins values are operations of their own.</summary>
+    private static bool Forwards(MethodInfo method) =>
+        method.GetParameters().Any(parameter => parameter.ParameterType == typeof(ReplayContext))
+        && !method.DeclaringType!.Name.StartsWith("LWW", StringComparison.Ordinal)
+        && method.Name != "SetValue";
 
-    private static IEnumerable<CrdtOperation> WithEachNested(MethodInfo update)
-    {
-        var keyAndValue = update.DeclaringType!.GenericTypeArguments;
-        var isNested = keyAndValue[1].GetInterface(typeof(INestedCrdt<>).Name) is not null;
-        var extension = typeof(CrdtExtensions).GetMethods().Single(method => method.Name == "Update" && method.GetParameters().Length == 3);
-        foreach (var nested in Of(keyAndValue[1]).Where(nested => nested.IsMutator))
-        {
-            var delta = nested.Method.ReturnType.GenericTypeArguments[1];
-            yield return new(isNested ? update.MakeGenericMethod(delta) : extension.MakeGenericMethod([.. keyAndValue, delta]), nested);
-        }
-    }
+    private static IEnumerable<CrdtOperation> WithEachNested(MethodInfo update) =>
+        from nested in Of(update.DeclaringType!.GenericTypeArguments[1])
+        where nested.IsMutator
+        select new CrdtOperation(update.MakeGenericMethod(nested.Method.ReturnType.GenericTypeArguments[1]), nested);
 }

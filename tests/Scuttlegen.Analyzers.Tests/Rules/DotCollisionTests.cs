@@ -79,7 +79,6 @@ public sealed class DotCollisionTests
 
     private static string ProgramOf(string bodies, string mark) =>
         $$"""
-        using Scuttlegen.Extensions;
         public sealed record Note(
             ReplicatedText Text, ReplicatedText Title, ReplicatedList<string> List, TextMarks Marks, ORSet<string> Set,
             ImmutableSortedDictionary<int, ReplicatedText> Pages, ORMap<int, ORSet<string>> Map, ReplicatedTree<int> Tree,

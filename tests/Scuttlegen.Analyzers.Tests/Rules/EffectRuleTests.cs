@@ -18,7 +18,7 @@ public sealed class EffectRuleTests
         var found = Assert.Single(await Analysis.RunAsync(("Test.cs", CallsHelper), ("Stamps.cs", Helper)));
         Assert.Equal(
             "Reducer 'Apply' reads the clock with 'DateTime.UtcNow' (Apply → Stamps.Fresh → DateTime.UtcNow), which gives every peer and every replay another time; "
-            + "use 'context.Timestamp.UtcDateTime'",
+            + "use 'context.Timestamp.UtcDateTime', with the parameter 'ReplayContext context'",
             found.GetMessage(null));
         Assert.Equal("Stamps.Fresh()", TextAt(found.Location));
         Assert.Equal("DateTime.UtcNow", TextAt(Assert.Single(found.AdditionalLocations)));

@@ -16,17 +16,8 @@ public sealed class HiddenExtensionTests
 
     private const string OwnAdd = "public static GSet<string> Add(this GSet<string> set, string tag) => set;";
 
-    // A type of the library with shorthands as instance members, which the real maps may gain in any release.
-    private const string Library = """
-        namespace Scuttlegen.Crdt;
-        public sealed class SampleMap : List<int>
-        {
-            public string Keys => "library";
-            public int GetValueOrDefault(int key) => 0;
-            public int Set(int key, ReplayContext context, int n = 0) => 0;
-            public int Set(int key, Stamp stamp) => 0;
-        }
-        """;
+    private const string OwnUpdate =
+        "public static int Update(this ORMap<int, PNCounter> map, int key, Func<PNCounter, PNCounter> change) => 1;";
 
     [Theory, AllCases]
     [InlineData("set.Add(\"a\")", OwnAdd)]
@@ -68,18 +59,34 @@ public sealed class HiddenExtensionTests
         Assert.Empty(await FindAsync(Compile("set.Add(\"a\")", extension)));
 
     [Theory, AllCases]
-    [InlineData("map.Set(1, context)", "public static int Set(this SampleMap map, int key, ReplayContext context) => 1;", 1)]
-    [InlineData("map.Set(1, context)", "public static int Set(this SampleMap map, long key, ReplayContext c, bool b = true) => 1;", 1)]
-    [InlineData("map.Set(1, context)", "public static int Set<T>(this T map, params object[] all) => 1;", 1)]
-    [InlineData("map.Set(1, context.Stamp)", "public static int Set<T>(this T map, params object[] all) => 1;", 0)]
-    [InlineData("map.Set(1, context)", "public static int Set(this SampleMap map, string key, ReplayContext context) => 1;", 0)]
-    [InlineData("map.GetValueOrDefault(1)", "public static T GetValueOrDefault<T>(this IEnumerable<T> all, T key) => key;", 1)]
+    [InlineData("map.Set(1, 1, context)", "public static int Set(this LWWMap<int, int> map, int key, int value, ReplayContext c) => 1;", 1)]
+    [InlineData("title.Set(\"\", context)", "public static int Set(this LWWRegister<string> r, object v, object c, int n = 0) => 1;", 1)]
+    [InlineData("map.Set(1, 1, context)", "public static int Set<T>(this T map, params object[] all) => 1;", 1)]
+    [InlineData("map.Set(1, 1, context.Stamp)", "public static int Set<T>(this T map, params object[] all) => 1;", 0)]
+    [InlineData("map.Set(1, 1, context)", "public static int Set(this LWWMap<int, int> map, string key, int v, ReplayContext c) => 1;", 0)]
+    [InlineData("map.GetValueOrDefault(1)", "public static T GetValueOrDefault<T>(this object all, T key) => key;", 1)]
     [InlineData("map.Keys", "extension(object any) { public int Keys => 1; }", 1)]
+    [InlineData("counts.Update(1, one => one.Increment(context))", OwnUpdate, 1)]
     public async Task Beside_a_shorthand_each_extension_that_accepts_the_call_is_reported(string use, string extension, int findings)
     {
-        var library = Package("Scuttlegen.Sample", Library);
-        var program = Compile(use, extension, "SampleMap map, ReplayContext context").AddReferences(library);
+        var program = Compile(use, extension, $"LWWMap<int, int> map, ORMap<int, PNCounter> counts, {Parameters}");
         Assert.Equal(findings, (await FindAsync(program)).Count);
+    }
+
+    [Theory, AllCases]
+    [InlineData("", 1)]
+    [InlineData("[System.CodeDom.Compiler.GeneratedCode(\"Other\", \"1\")]", 1)]
+    [InlineData("[System.CodeDom.Compiler.GeneratedCode(\"Scuttlegen.Generators\", \"0.1\")]", 0)]
+    public async Task Beside_a_member_of_a_store_each_extension_is_reported_unless_we_generated_it(string mark, int findings)
+    {
+        string[] names = ["Dispatch", "CanDispatch", "TryDispatch", "TryDispatchAsync", "Save", "SaveIfUnchanged", "Join", "WatchAsync"];
+        var members = names.Select(static name => $"public int {name}(int action) => 0;");
+        var extensions = names.Select(static name => $"public static int {name}(this object store, long action) => 1;");
+        var stores = Package("Scuttlegen.Sample", $"namespace Sample; public class Store {{ {string.Concat(members)} }}");
+        var helpers = Package("Helpers", $"{mark} public static class Helpers {{ {string.Concat(extensions)} }}");
+
+        var program = Compile(string.Join(" + ", names.Select(static name => $"store.{name}(1)")), "", "Sample.Store store");
+        Assert.Equal(findings * names.Length, (await FindAsync(program.AddReferences(stores, helpers))).Count);
     }
 
     [Theory, AllCases]

@@ -37,7 +37,6 @@ public sealed class MapRemovalTests
     [Fact]
     public Task Each_spelling_of_a_refused_removal_is_reported_once() => CrdtProgram.ReportsAtMarksAsync(
         """
-        using Scuttlegen.Extensions;
         using Gone = Scuttlegen.Crdt.ORMap<int, Scuttlegen.Crdt.DWFlag>.Removal; // SCUT4021
         [CrdtState] sealed partial record Todo(GCounter Votes);
         sealed record Board(ORMap<int, Todo> Todos, ORMap<int, ORMap<int, GSet<int>>> Deep, ORMap<int, ORMap<int, GCounter>> Counts);
@@ -52,24 +51,12 @@ public sealed class MapRemovalTests
                 Counts = s.Counts.Remove(a.Counts, c),
             };
             static object Outer(Board s) => s.Deep.Observe(1); // SCUT4021
-            static object Static(Board s, ReplayContext c) => CrdtExtensions.Remove<int, Todo>(s.Todos, 1, c); // SCUT4021
             static Func<int, object> Group(Board s) => s.Todos.Observe; // SCUT4021
             static object Allowed(Board s) => s.Counts.Observe(1);
         }
         """,
         Rule,
         RuleIds.ObservedFromState);
-
-    [Theory]
-    [InlineData("", "GCounter", "Increment(default)", true)]
-    [InlineData("", "GCounter", "Increment(default), null", true)]
-    [InlineData("using Scuttlegen.Extensions;", "GCounter", "Missing()", false)]
-    [InlineData("", "ResettableCounter", "Missing()", false)]
-    public async Task An_update_that_lacks_only_the_import_says_so(string import, string value, string change, bool isReported)
-    {
-        var source = $"{import} static class C {{ static object M(ORMap<int, {value}> map) => map.Update(1, v => v.{change}); }}";
-        Assert.Equal(isReported, (await CrdtProgram.Of(source).FindAsync()).Any(static one => one.Id == Rule));
-    }
 
     [Theory]
     [InlineData("Todo", "give 'Todo' the member 'OneWayFlag Deleted' and enable that; or use ImmutableDictionary<int, Todo>")]

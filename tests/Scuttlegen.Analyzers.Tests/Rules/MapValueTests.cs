@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
 using Scuttlegen.Crdt;
-using Scuttlegen.Extensions;
 using Scuttlegen.Symbols;
 using Scuttlegen.Testing;
 using Scuttlegen.Wire;
@@ -12,6 +11,8 @@ namespace Scuttlegen.Analyzers.Tests.Rules;
 /// <summary>Puts every CRDT of the library into a map, and into a map of maps.</summary>
 public sealed class MapValueTests
 {
+    private static readonly JsonSerializerOptions WholeJson = new() { Converters = { new CrdtJsonConverterFactory() } };
+
     private const int Seeds = 20, Steps = 12;
 
     public static TheoryData<Type> Values => [.. CrdtJoinTests.Types.Union(CrdtJoinTests.Types.Select(CrdtJoinTests.MapOf))];
@@ -54,7 +55,7 @@ public sealed class MapValueTests
             var before = maps[author].Merge(maps[random.Next(maps.Length)]);
             var made = (Mutation<ORMap<string, T>, ORMap<string, T>.Delta>)authors.MutateAtRandom(author, before);
             CrdtLaws.CheckMutation(before, made);
-            Assert.Equal(made.Value, JsonSerializer.Deserialize<ORMap<string, T>>(JsonSerializer.Serialize(made.Value)));
+            Assert.Equal(made.Value, JsonSerializer.Deserialize<ORMap<string, T>>(JsonSerializer.Serialize(made.Value, WholeJson)));
             maps[author] = made.Value;
             deltas.Add(made.Delta);
         }

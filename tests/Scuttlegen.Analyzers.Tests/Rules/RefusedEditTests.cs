@@ -69,6 +69,20 @@ public sealed class RefusedEditTests
             """);
 
     [Fact]
+    public async Task The_fix_for_roles_raises_the_version_and_ends_the_errors()
+    {
+        var program = CrdtProgram.Of("""
+            [GossipAction] public sealed partial record Typed(ReplicatedText.Edit Edit);
+            public sealed record Note(AccessControl Access, ReplicatedText Text, bool IsLocked = false);
+            [GossipStore(typeof(Note), Version = 3)] public sealed partial class Notes
+            {
+            """ + Guard + Applies + "}");
+        await program.FixAllAsync(RuleIds.RevokedEdit);
+        Assert.Contains("Version = 4, KeepsPlacesSince = 4)]", await program.ReadAsync(CrdtProgram.File), StringComparison.Ordinal);
+        await program.AssertCleanAsync();
+    }
+
+    [Fact]
     public async Task The_guard_hides_accepted_text() =>
         Assert.Equal("", await CrdtProgram.Of(NotesWith(Guard + Applies), OfflineTyping).RunAsync());
 

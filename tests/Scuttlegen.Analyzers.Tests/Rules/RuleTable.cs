@@ -70,9 +70,9 @@ public sealed class RuleTable
             foreach (var rule in AllRules.Descriptors.Where(rule => rule.Id[4] == family))
             {
                 var severity = preset == "Strict" ? Presets.Strict(rule) : Presets.Relaxed(rule);
-                // A line here would hold for the suggestions of such a rule, too, and make them warnings.
+                // A line here would also make warnings of the suggestions and the errors of such a rule.
                 var isLeft = preset == "Relaxed" && severity == "warning" && rule.DefaultSeverity == DiagnosticSeverity.Warning;
-                text.Append((isLeft && Suggesting.Contains(rule.Id)) || ChoosesSeverity(rule.Id)
+                text.Append(isLeft || ChoosesSeverity(rule.Id)
                     ? $"# {rule.Id}: as without a preset\n"
                     : $"dotnet_diagnostic.{rule.Id}.severity = {severity}\n");
             }
@@ -83,13 +83,7 @@ public sealed class RuleTable
 
     /// <summary>These findings can be false, so no preset raises them.</summary>
     private static readonly string[] NeverRaised =
-    [
-        "SCUT3031", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", "SCUT3036", RuleIds.ChainedChange,
-        RuleIds.SecondWrite, RuleIds.GuardedEdit, RuleIds.RevokedEdit, RuleIds.AsyncSubscriber, RuleIds.RepeatedContext,
-        RuleIds.CountedId, RuleIds.ActionIndex, RuleIds.ForeignMutableState,
-        RuleIds.ActionValidation, RuleIds.RevealingResponse, RuleIds.UncheckedRequest,
-        RuleIds.ReplacedTransport,
-    ];
+        [RuleIds.AsyncSubscriber, RuleIds.RepeatedContext, "SCUT0051", RuleIds.UncheckedRequest];
 
     /// <summary>These report an error where they are certain, and otherwise a warning.</summary>
     private static readonly string[] ErrorsIfCertain =
@@ -101,9 +95,6 @@ public sealed class RuleTable
     /// <summary>The store decides how severe these are.</summary>
     private static readonly HashSet<string> OnGuards =
         [RuleIds.GuardTrustsAction, RuleIds.GuardTrustsName, RuleIds.GuardComparesDevice, RuleIds.GuardTrustsClock];
-
-    /// <summary>The rules that give suggestions where they are not sure.</summary>
-    private static readonly HashSet<string> Suggesting = [.. new EffectAnalyzer().SupportedDiagnostics.Select(static rule => rule.Id)];
 
     /// <summary>Rules that share an analyser are listed there by hand.</summary>
     [Fact]
@@ -153,7 +144,7 @@ public sealed class RuleTable
         /// <summary>Whose finding may be harmless, as far as the rule can see.</summary>
         private static readonly HashSet<string> Uncertain =
         [
-            "SCUT0003", "SCUT0006",
+            "SCUT0003", "SCUT0006", "SCUT0049",
             RuleIds.UnorderedEnumeration, RuleIds.UnstableSort, RuleIds.FloatingPoint, RuleIds.ObjectIdentity, RuleIds.StackTrace, RuleIds.Reflection, RuleIds.RegexTimeout, RuleIds.SerializerDefaults, RuleIds.OverflowContext,
             RuleIds.StaticRead, RuleIds.MutableEscapes, RuleIds.LazyEscapes, RuleIds.UnboundedRecursion,
             RuleIds.ActionMutable, RuleIds.ActionUnsealed, "SCUT3010", "SCUT3014",
@@ -163,8 +154,8 @@ public sealed class RuleTable
         /// <summary>What is told of work that remains, not of a mistake, stays as it is.</summary>
         private static readonly HashSet<string> Reminders =
         [
-            "SCUT0003", "SCUT0006", "SCUT0036", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared,
-            RuleIds.CheckedMethod, "SCUT3030", "SCUT0049",
+            "SCUT0003", "SCUT0006", RuleIds.FluxorReducer, "SCUT3010", "SCUT3014", RuleIds.CommutesCouldBeDeclared,
+            RuleIds.CheckedMethod, "SCUT3030",
         ];
 
         public static string Strict(DiagnosticDescriptor rule) =>
@@ -176,7 +167,7 @@ public sealed class RuleTable
         private static readonly HashSet<string> Ungenerated = [RuleIds.CrdtStateMember, "SCUT4011", "SCUT4012", "SCUT4021"];
 
         /// <summary>These lose data, or let a stored log give another state.</summary>
-        private static readonly HashSet<string> Losses = [RuleIds.RuntimeVersion, RuleIds.DotCollision, RuleIds.ClockOrder];
+        private static readonly HashSet<string> Losses = [RuleIds.RuntimeVersion, RuleIds.DotCollision, RuleIds.ChainedChange];
 
         // A rule is an error in every preset if it stops the generator, or reports a broken wire format or lost data.
         public static string Relaxed(DiagnosticDescriptor rule) => Uncertain.Contains(rule.Id)
@@ -185,7 +176,15 @@ public sealed class RuleTable
                 ? DiagnosticSeverity.Warning
                 : rule.DefaultSeverity);
 
-        private static bool StaysError(string id) => id[4] is '0' or '3' || Ungenerated.Contains(id) || Losses.Contains(id);
+        private static bool StaysError(string id) =>
+            (id[4] is '0' or '3' && !Generated.Contains(id)) || Ungenerated.Contains(id) || Losses.Contains(id);
+
+        /// <summary>The errors about declarations and the wire that leave the generated code complete.</summary>
+        private static readonly HashSet<string> Generated =
+        [
+            "SCUT0016", "SCUT0025", "SCUT0027", "SCUT0028", "SCUT0030", "SCUT0031", "SCUT0035", "SCUT0048",
+            "SCUT3023", "SCUT3028", "SCUT3032", "SCUT3033", "SCUT3034", "SCUT3035", "SCUT3036",
+        ];
     }
 }
 

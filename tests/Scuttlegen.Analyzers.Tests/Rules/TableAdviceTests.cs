@@ -31,14 +31,20 @@ public sealed class TableAdviceTests
             await Task.Yield();
             var network = new SimulatedNetwork<Plans, Plan>(1);
             var trip = new Trip(1, new("Rome"));
-            network.Dispatch(0, trip.PreparePatch(trip with { To = new("Oslo") })!);
-            network.Dispatch(0, new Trip(2, new("")).PrepareAdd());
-            network.Dispatch(0, trip.PrepareAdd());
-            network.Dispatch(0, trip.PreparePatch(trip with { To = new("") })!);
-            network.Settle();
-            return string.Join(' ', network.HistoryOf(0).Unapplied().Select(one => one.Cause.Reason));
+            return string.Join(
+                ' ',
+                Try(trip.PreparePatch(trip with { To = new("Oslo") })!),
+                Try(new Trip(2, new("")).PrepareAdd()),
+                Try(trip.PrepareAdd()),
+                Try(trip.PreparePatch(trip with { To = new("") })!));
+
+            string Try(IGossipAction action)
+            {
+                try { network.Dispatch(0, action); return "Taken"; }
+                catch (ActionRefusedException refused) { return $"{refused.Cause.Reason}"; }
+            }
             """);
         Assert.DoesNotContain(await followed.FindAsync(), static found => found is { Id: "SCUT0033", IsSuppressed: false });
-        Assert.Equal("Guard Guard Guard", await followed.RunAsync());
+        Assert.Equal("Guard Guard Taken Guard", await followed.RunAsync());
     }
 }

@@ -8,52 +8,9 @@ using Xunit;
 
 namespace Scuttlegen.Analyzers.Tests.Rules;
 
-/// <summary>The rules on requests and responses.</summary>
+/// <summary>The rule on requests.</summary>
 public sealed class WebRuleTests
 {
-    private const string Responses = """
-        using System.Text.Json.Serialization;
-        using Microsoft.AspNetCore.Builder;
-        using Microsoft.AspNetCore.Http;
-        using Microsoft.AspNetCore.Mvc;
-        using Tags = Scuttlegen.Crdt.ORSet<string>;
-
-        record Shop(int Sold, Tags Tags);
-        record Hidden(int Sold, [property: JsonIgnore] Tags Tags);
-
-        class Api(Shop shop) : ControllerBase
-        {
-            [HttpGet] public ActionResult<Shop> Get() => shop; // SCUT0052
-            [HttpPut] public IActionResult Put() => Ok(shop.Tags); // SCUT0052
-            Shop Read() => shop;
-
-            void Map(WebApplication app)
-            {
-                app.MapGet("a", () => shop); // SCUT0052
-                app.MapGet("b", object () => new { All = new[] { shop } }); // SCUT0052
-                app.MapGet("c", () => TypedResults.Ok(shop)); // SCUT0052
-                app.MapGet("d", Read); // SCUT0052
-                app.MapGet("e", () => shop.Sold);
-                app.MapGet("f", () => new Hidden(1, shop.Tags));
-                app.MapGet("g", () => System.Linq.Enumerable.ToArray(shop.Tags));
-                app.MapGet("h", () => new System.Lazy<Shop>(() => shop).Value.Sold);
-            }
-        }
-        """;
-
-    private const string Actions = """
-        using System.ComponentModel.DataAnnotations;
-
-        [Scuttlegen.GossipAction] record Ordered([Range(1, 9)] int Amount); // SCUT0051
-        [Scuttlegen.GossipAction] record Named([property: Required] string Name); // SCUT0051
-        [Scuttlegen.GossipAction] record Shown([Display(Name = "Day"), DataType(DataType.Date)] string Day);
-        [Scuttlegen.GossipAction] record Billed(System.Collections.Generic.List<Line[]> Lines); // SCUT0051
-        [Scuttlegen.GossipAction] record Stocked(Product Product);
-        [Scuttlegen.Tables.Row] record Product([Required] string Name);
-        record Line([Required] string Sku, [Range(1, 9)] int Amount);
-        record Form([Required] string Name); // AddValidation
-        """;
-
     private const string Requests = """
         using System.Collections.Immutable;
         using System.ComponentModel.DataAnnotations;
@@ -85,7 +42,6 @@ public sealed class WebRuleTests
                 app.MapPost("d", (int seat) => DispatchAsync(new Listed([seat])));
                 app.MapPost("e", async (Booked action) => $"{await DispatchAsync(action)}");
                 app.MapPost("f", (Rated action) => DispatchAsync(action));
-                app.MapPost("g", (int stars) => DispatchAsync(new Rated(stars))); // SCUT0051
             }
         }
         """;
@@ -130,48 +86,6 @@ public sealed class WebRuleTests
         }
         """;
 
-    private const string Hosts = """
-        using System.Text.Json;
-        using System.Text.Json.Serialization;
-        using Microsoft.AspNetCore.Builder;
-        using Microsoft.AspNetCore.Http;
-        using Microsoft.AspNetCore.Mvc;
-        using Microsoft.Extensions.DependencyInjection;
-        using Scuttlegen.Crdt.Json;
-        using Tags = Scuttlegen.Crdt.ORSet<string>;
-
-        record Shown([property: JsonConverter(typeof(CrdtValueJsonConverter))] Tags Tags);
-
-        [JsonSourceGenerationOptions(Converters = [typeof(CrdtValueJsonConverter)])]
-        class Bridge;
-
-        class Api(Tags tags) : ControllerBase
-        {
-            [HttpGet] public Tags Get() => tags; // controllers
-            [HttpPut] public IActionResult Put() => Ok(tags); // controllers
-            [HttpPost] public IResult Post() => Results.Ok(tags); // any
-
-            void Start(WebApplication given, JsonSerializerOptions options, bool isSwapped)
-            {
-                var shop = WebApplication.CreateBuilder();
-                var admin = WebApplication.CreateSlimBuilder();
-                SETUP;
-                var app = shop.Build();
-                var group = admin.Build().MapGroup("a");
-                var either = admin.Build();
-                if (isSwapped) either = app;
-                app.MapGet("a", () => tags); // shop
-                group.MapGet("b", () => Results.Ok(tags)); // admin
-                group.MapGet("c", () => new Shown(tags));
-                group.MapGet("d", () => Results.Json(tags, options));
-                given.MapGet("e", () => tags); // any
-                either.MapGet("f", () => tags); // any
-            }
-        }
-        """;
-
-    private const string Converter = "class C { object Converter => new Scuttlegen.Crdt.Json.CrdtValueJsonConverter(); ";
-
     internal static IEnumerable<MetadataReference> AspNetCore { get; } =
     [
         .. Directory.GetFiles(Path.GetDirectoryName(typeof(Microsoft.AspNetCore.Http.IResult).Assembly.Location)!, "Microsoft.*.dll")
@@ -188,11 +102,8 @@ public sealed class WebRuleTests
         }
         """;
 
-    [Theory]
-    [InlineData(Responses)]
-    [InlineData(Actions)]
-    [InlineData(Requests)]
-    public async Task Only_the_marked_lines_are_reported(string source) => Analysis.AssertMarked(source, [.. await FindAsync(source)]);
+    [Fact]
+    public async Task Only_the_marked_lines_are_reported() => Analysis.AssertMarked(Requests, [.. await FindAsync(Requests)]);
 
     [Fact]
     public async Task Rules_of_tables_and_functions_of_the_state_are_seen()
@@ -206,49 +117,12 @@ public sealed class WebRuleTests
         Analysis.AssertMarked(Rows, [.. findings.OrderBy(Analysis.LineOf)]);
     }
 
-    [Theory]
-    [InlineData(Responses + Converter + "void AddJsonOptions() { } void ConfigureHttpJsonOptions() { } }")]
-    [InlineData(Actions + "\nclass C { void AddValidation() { } }")]
-    public async Task Following_the_advice_ends_the_warnings(string source) => Assert.Empty(await FindAsync(source));
-
-    [Theory]
-    [InlineData("ConfigureHttpJsonOptions", 2)]
-    [InlineData("AddJsonOptions", 4)]
-    public async Task Controllers_and_minimal_APIs_each_need_the_converter(string setup, int left) =>
-        Assert.Equal(left, (await FindAsync($"{Responses}{Converter} void {setup}() {{ }} }}")).Count());
-
-    [Theory]
-    [InlineData("", "controllers any shop admin")]
-    [InlineData("shop.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.ADD)", "controllers admin")]
-    [InlineData("admin.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.ADD)", "controllers shop")]
-    [InlineData("new ServiceCollection().ConfigureHttpJsonOptions(json => json.SerializerOptions.ADD)", "controllers")]
-    [InlineData("shop.Services.AddControllers().AddJsonOptions(json => json.JsonSerializerOptions.ADD)", "any shop admin")]
-    [InlineData("shop.Services.AddSignalR().AddJsonProtocol(json => json.PayloadSerializerOptions.ADD)", "controllers any shop admin")]
-    [InlineData("options.ADD", "")]
-    public async Task A_converter_counts_only_where_it_may_apply(string setup, string reported)
-    {
-        const string BothSetups = "class C { void AddJsonOptions() { } void ConfigureHttpJsonOptions() { } }";
-        var source = Hosts.Replace("SETUP", setup.Replace("ADD", "Converters.Add(new CrdtValueJsonConverter())"));
-        var marked = reported.Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Aggregate(source, static (text, mark) => text.Replace($"// {mark}", "// SCUT0052"));
-        Analysis.AssertMarked(marked, [.. await FindAsync(marked, BothSetups)]);
-    }
-
-    [Theory]
-    [InlineData("Ordered", 2)]
-    [InlineData("Shown", 3)]
-    public async Task A_controller_validates_only_the_actions_that_it_takes(string taken, int left)
-    {
-        var controller = $"[Microsoft.AspNetCore.Mvc.ApiController] class Api {{ void Post({taken} action) {{ }} }}";
-        Assert.Equal(left, (await FindAsync(Actions, controller)).Count());
-    }
-
-    private static async Task<IEnumerable<Diagnostic>> FindAsync(string source, string other = "")
+    private static async Task<IEnumerable<Diagnostic>> FindAsync(string source)
     {
         var cancel = TestContext.Current.CancellationToken;
-        var program = Programs.Compile(("Program.cs", source), ("Other.cs", other)).AddReferences(AspNetCore);
+        var program = Programs.Compile(("Program.cs", source)).AddReferences(AspNetCore);
         Assert.DoesNotContain(program.GetDiagnostics(cancel), static found => found.Severity == DiagnosticSeverity.Error);
-        var analyzed = program.WithAnalyzers([new RevealingResponseRule(), new ActionValidationRule(), new UncheckedRequestRule()]);
+        var analyzed = program.WithAnalyzers([new UncheckedRequestRule()]);
         return (await analyzed.GetAnalyzerDiagnosticsAsync(cancel)).OrderBy(Analysis.LineOf);
     }
 }

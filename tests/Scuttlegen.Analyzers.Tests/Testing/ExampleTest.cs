@@ -42,7 +42,7 @@ internal sealed class ExampleTest : CSharpAnalyzerTest<EmptyDiagnosticAnalyzer, 
         TestState.AdditionalReferences.AddRange(Programs.References);
         if (text.Length > 0) TestState.AdditionalFiles.Add((_isOfContract ? "WireContract.Shipped.txt" : "ScuttlegenApis.txt", text));
         if (rule.Id == RuleIds.FluxorReducer) TestState.AdditionalReferences.Add(typeof(Fluxor.IState<>).Assembly);
-        if (rule.Id is RuleIds.RevealingResponse or RuleIds.UncheckedRequest)
+        if (rule.Id is RuleIds.UncheckedRequest)
             TestState.AdditionalReferences.AddRange(Rules.WebRuleTests.AspNetCore);
         if (rule.Id == RuleIds.UncheckedRequest) TestState.Sources.Add(("ToProblem.cs", Rules.WebRuleTests.ToProblem));
 

@@ -25,7 +25,7 @@ public sealed class ConditionTests : SyncTest
         [StoreCondition.UpgradeAdvised] = ("status", "The updates that this peer lacks give a condition of their own."),
         [StoreCondition.Diverged] = ("status", "Any peer can claim another state, and the report stays until a restart."),
         [StoreCondition.DirectFramesRefused] = ("status", "Broadcasts or an archive may still bring all updates."),
-        [StoreCondition.ArchiveFails] = ("status", "Other peers may answer. Without them, or with SyncRequiresArchive, none is reached."),
+        [StoreCondition.ArchiveFails] = ("status", "The other side is not reached, unless other peers count and answer."),
         [StoreCondition.BridgeFails] = ("status", "Its clients are not peers."),
         [StoreCondition.CutFails] = ("status", "The state is complete."),
         [StoreCondition.BackupFails] = ("status", "The state is complete."),
@@ -123,6 +123,9 @@ public sealed class ConditionTests : SyncTest
             Assert.Equal(HealthStatus.Healthy, (await CheckAsync(before, "timed")).Status);
             clock.Jump(TimeSpan.FromDays(1));
             clock.DaysAhead = 1;
+
+            // A turn that is being stored during the jump seems to have taken a day.
+            await Eventually.Holds(() => store.Health.StoringFor < TimeSpan.FromHours(1));
             await AssertOfflineAsync(before);
         }
 

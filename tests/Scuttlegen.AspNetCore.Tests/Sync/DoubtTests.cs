@@ -67,7 +67,7 @@ public sealed class DoubtTests : SyncTest, IAsyncLifetime
         for (var i = 0; i < 7; i++) _ben.Dispatch(new SeatFreed(1));
         _ann.Dispatch(new SeatTaken(1));
         _ann.Dispatch(new SeatFreed(0));
-        var stamp = _ann.Dispatch(new SeatTaken(1));
+        var stamp = _ann.DispatchUnchecked(new SeatTaken(1));
         await ShowsAsync(_ann, static status => !status.Rejected.IsEmpty);
         await DeliverBothAsync();
         await CutAndReturnAsync(Everything);
@@ -84,7 +84,7 @@ public sealed class DoubtTests : SyncTest, IAsyncLifetime
     {
         _ = _ann.Sync;
         _ann.Dispatch(new SeatTaken(1));
-        var refused = _ann.Dispatch(new SeatTaken(1));
+        var refused = _ann.DispatchUnchecked(new SeatTaken(1));
         await DeliverAsync(_ann, _annsLink);
         if (cuts == 2) await _office.CutAsync(WithoutPruning, Cancel);
         for (var i = 0; i < cuts; i++) _office.Dispatch(new SeatFreed(1));

@@ -46,11 +46,11 @@ public sealed class LackTests : SyncTest
     [Fact]
     public async Task An_upgrade_is_still_needed_if_an_unknown_update_follows_the_cut()
     {
-        var clock = new RunningClock();
+        var clock = new RunningClock { DaysAhead = -2 };
         await using var later = await RepaintedSeatStore.OpenAsync(o => Join(o) with { TimeProvider = clock }, Cancel);
         await using var box = await OpenAsync(_network.Connect());
         await later.DispatchAsync(new SeatPainted(7), Cancel);
-        clock.DaysAhead = 2;
+        clock.DaysAhead = 0;
         await later.DispatchAsync(new SeatPainted(8), Cancel);
         await Eventually.Holds(() => box.History.Count == 2);
         await later.CutAsync(new CutOptions { OlderThan = TimeSpan.FromDays(1) }, Cancel);
@@ -68,7 +68,7 @@ public sealed class LackTests : SyncTest
         owner.Dispatch(new SeatTaken(1));
         await SyncAsync(box);
         await using var stranger = await OpenAsync(_network.Connect());
-        stranger.Dispatch(new SeatTaken(2));
+        stranger.DispatchUnchecked(new SeatTaken(2));
         await Eventually.Holds(() => box.Statistics.FramesRefused > 0);
         await AssertWellAsync(box);
 
@@ -91,7 +91,7 @@ public sealed class LackTests : SyncTest
         await Eventually.Holds(() => owner.State.Taken.Contains(2) == cameBefore);
         owner.Dispatch(new AccessRevoked(former.Source.Peer));
         await ShowsAsync(former, SyncPhase.LockedOut);
-        former.Dispatch(new SeatTaken(3));
+        former.DispatchUnchecked(new SeatTaken(3));
         await Eventually.Holds(() => box.History.Count == 2 && box.Statistics.FramesRefused > 0);
 
         if (cameBefore) await AssertStalledAsync(box, SyncCause.Quota, "quota");
@@ -169,7 +169,7 @@ public sealed class LackTests : SyncTest
         Genesis = Genesis.Create(Owner);
         await using var office = await OpenTimedAsync();
         await using var stranger = await OpenTimedAsync(new RunningClock { DaysAhead = 365 });
-        stranger.Dispatch(new SeatTaken(1));
+        stranger.DispatchUnchecked(new SeatTaken(1));
         await Eventually.Holds(() => office.Statistics.FramesRefused > 0);
         await AssertWellAsync(office);
     }

@@ -32,8 +32,10 @@ public sealed class MissingRoleTests : SyncTest, IAsyncDisposable
         Assert.False(site.CanDispatch(new SeatTaken(1), out _));
         Assert.Equal(askingCounts, !site.Health.Problems.IsEmpty);
 
-        await site.DispatchAsync([.. Enumerable.Range(1, actions).Select(static seat => new SeatTaken(seat))], Cancel);
+        IGossipAction[] update = [.. Enumerable.Range(1, actions).Select(static seat => new SeatTaken(seat))];
+        Assert.NotNull(await site.TryDispatchAsync(update, Cancel));
         Assert.Equal("access", Assert.Single(site.Health.Problems).Name);
+        site.DispatchUnchecked(update);
         await SyncAsync(site);
         await ShowsAsync(site, SyncPhase.UpToDate);
         await Eventually.Holds(() => metrics.Read("scuttlegen.update.rejected") == 1);

@@ -23,7 +23,7 @@ public sealed class PhaseTests : SyncTest, IAsyncLifetime
     {
         application.Use((context, next) =>
             _answer is not 0 and var status ? Task.FromResult(context.Response.StatusCode = status) : next());
-        application.MapGossip();
+        application.MapGossip().AllowAnonymous();
     });
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
@@ -85,7 +85,7 @@ public sealed class PhaseTests : SyncTest, IAsyncLifetime
         await ShowsAsync(device, SyncPhase.UpgradeRequired);
 
         StoreOptions Join(StoreOptions options) => (options with { Genesis = server.Genesis, Gossip = SeatServer.Gossip })
-            .UseEd25519(key).UseRoomKeys(keys)
+            .UseEd25519(key).UseRoomKeys(keys).UseMemory()
             .UseWebSocket(server.Address, configure: static tcp => tcp with { ReconnectDelayMax = TimeSpan.FromMilliseconds(500) });
 
         static async Task TellAsync(SampleProcess process, string command)
@@ -175,7 +175,7 @@ public sealed class PhaseTests : SyncTest, IAsyncLifetime
         await using var host = await OpenAsync(_server.Transport, new InMemoryFeedStorage(Owner));
         await using var client = await DialAsync();
         await using var later = await LaterSeatStore.OpenAsync(o => Dial(Configure(o)), Cancel);
-        later.Dispatch(new SeatPainted(1));
+        later.DispatchUnchecked(new SeatPainted(1));
         await SyncAsync(later);
         await SyncAsync(client);
         Assert.Single(client.History);
@@ -211,7 +211,7 @@ public sealed class PhaseTests : SyncTest, IAsyncLifetime
         host.Dispatch(new SeatTaken(1));
         await using var stranger = await SeatStore.OpenAsync(
             o => Dial(Configure(o).UseRoomCipher(static _ => new TestCipher(2, 3, 1))), Cancel);
-        stranger.Dispatch(new SeatTaken(2));
+        stranger.DispatchUnchecked(new SeatTaken(2));
         await SyncAsync(stranger);
 
         var keys = new TestCipher(3, 2);

@@ -50,7 +50,7 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
         {
             _ = store.Sync;
             store.Dispatch(new SeatTaken(1));
-            store.Dispatch(new SeatTaken(2), new SeatTaken(1));
+            store.DispatchUnchecked(new SeatTaken(2), new SeatTaken(1));
             await store.CutAsync(Everything, Cancel);
             await ShowsAsync(store, static status => !status.Rejected.IsEmpty);
         }
@@ -58,7 +58,7 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
         await using (var store = await OpenAsync(null, _storage))
         {
             Assert.Empty(store.History);
-            store.Dispatch(new SeatTaken(1));
+            store.DispatchUnchecked(new SeatTaken(1));
             var rejected = (await ShowsAsync(store, static status => status.Rejected.Length == 2)).Rejected[0];
             Assert.Equal([new SeatTaken(2), new SeatTaken(1)], Assert.IsType<ActionGroup>(rejected.Update.Action));
             Assert.Equal(new UnappliedCause(UnappliedReason.Guard, "seat.taken", "SeatRules.IsFree"), rejected.Cause);
@@ -78,7 +78,7 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
     {
         await using (var unwatched = await OpenAsync(null, _storage))
         {
-            for (var i = 0; i < 3; i++) unwatched.Dispatch(new SeatTaken(1));
+            for (var i = 0; i < 3; i++) unwatched.DispatchUnchecked(new SeatTaken(1));
         }
 
         // Only the layouts.
@@ -93,7 +93,7 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
         await _storage.DeleteValueAsync(Assert.Single(await _storage.ListKeysAsync("sync/log/", Cancel)), Cancel);
         await _storage.DisposeAsync();
         await using var again = await OpenAsync(null, _storage);
-        again.Dispatch(new SeatTaken(1));
+        again.DispatchUnchecked(new SeatTaken(1));
         var status = await ShowsAsync(again, static status => status.Rejected.Length > 1);
         Assert.Equal([3UL, 4UL], status.Rejected.Select(static rejected => rejected.Update.Sequence));
     }
@@ -103,7 +103,7 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
     {
         await using var store = await OpenAsync(null, _storage);
         store.Dispatch(new SeatTaken(1));
-        store.Dispatch(new SeatTaken(1));
+        store.DispatchUnchecked(new SeatTaken(1));
         var rejected = (await ShowsAsync(store, static status => !status.Rejected.IsEmpty)).Rejected[0];
         await Eventually.Holds(() => _storage.Writes == 3 && _storage.ListKeysAsync("sync/", Cancel).AsTask().Result.Count == 2);
 
@@ -124,7 +124,7 @@ public sealed class RefusedTests : SyncTest, IAsyncDisposable
         await using (var store = await OpenWithAsync(new TestCipher(1, 1)))
         {
             store.Dispatch(new SeatTaken(1));
-            store.Dispatch(new SeatTaken(1));
+            store.DispatchUnchecked(new SeatTaken(1));
             await ShowsAsync(store, static status => !status.Rejected.IsEmpty);
         }
 

@@ -57,7 +57,7 @@ internal sealed class SeatServer : IDisposable
         await using var application = builder.Build();
         application.Use((context, next) =>
             Volatile.Read(ref answer) is not 0 and var status ? Task.FromResult(context.Response.StatusCode = status) : next());
-        application.MapGossip();
+        application.MapGossip().AllowAnonymous();
 
         using var keys = new RoomKeyRing(RoomKeyOf(1), RoomKeyOf(2));
         await using var muted = new MutedTransport(application.Services.GetRequiredService<StreamTransport>());

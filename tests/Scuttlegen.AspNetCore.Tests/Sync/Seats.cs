@@ -45,10 +45,10 @@ internal static class SeatRules
     public static PaintedSeats Paint(PaintedSeats state, SeatPainted action) => state with { Painted = action.Seat };
 }
 
-[GossipStore(typeof(Seats), Name = "Seats", StateVersion = 1)]
+[GossipStore(typeof(Seats), Name = "Seats", StateVersion = 1, OrdersByClock = true)]
 public sealed partial class SeatStore;
 
-[GossipStore(typeof(Seats), Name = "Seats", StateVersion = 1, Version = 2)]
+[GossipStore(typeof(Seats), Name = "Seats", StateVersion = 1, Version = 2, OrdersByClock = true)]
 public sealed partial class NextSeatStore;
 
 [GossipStore(typeof(Seats), Name = "Seats", StateVersion = 1, HasAuthority = true)]
@@ -68,5 +68,5 @@ public sealed partial class MeteredSeatStore;
 [GossipStore(typeof(RepaintedSeats), Name = "Seats", StateVersion = 1)]
 public sealed partial class RepaintedSeatStore;
 
-[GossipStore(typeof(PaintedSeats), Name = "Seats", StateVersion = 2, Version = 2)]
+[GossipStore(typeof(PaintedSeats), Name = "Seats", StateVersion = 2, Version = 2, OrdersByClock = true)]
 public sealed partial class LaterSeatStore;

@@ -102,7 +102,7 @@ public sealed class InstanceTests : IDisposable
     {
         var clock = new RunningClock();
         await using var services = await StartAsync(
-            new() { ArchiveGracePeriod = TimeSpan.FromHours(1) },
+            new() { ArchiveGracePeriod = TimeSpan.FromHours(1), RequiresFirstSync = false },
             o => o.UseTransport(new StoreCheckTests.FailingArchive(problem)) with { TimeProvider = clock });
         await Eventually.Holds(() => services.GetRequiredService<NotesStore>().Health.ArchiveFailure is not null);
         Assert.Equal(atFirst, await CheckAsync(services));
@@ -130,7 +130,7 @@ public sealed class InstanceTests : IDisposable
     private async Task<ServiceProvider> StartAsync(StoreCheckOptions check, Func<StoreOptions, StoreOptions> configure)
     {
         var services = new ServiceCollection().AddLogging();
-        services.AddNotesStore((_, o) => configure(o.AllowUnsigned() with { LoggerFactory = _log }));
+        services.AddNotesStore((_, o) => configure(o.AllowUnsigned().UseMemory() with { LoggerFactory = _log }));
         services.AddHealthChecks().AddStoreCheck<NotesStore>(options: check);
         var provider = services.BuildServiceProvider();
         await provider.OpenStoresAsync(Cancel);

@@ -48,7 +48,8 @@ public sealed class ReadYourWriteTests
     }
 
     private static Task<NotesServer> StartAsync(ITransport transport) => NotesServer.StartAsync(
-        Map, configure: builder => builder.Services.RemoveAll<NotesStore>().AddNotesStore(o => o.AllowUnsigned().UseTransport(transport)));
+        Map, configure: builder => builder.Services.RemoveAll<NotesStore>()
+            .AddNotesStore(o => o.AllowUnsigned().UseMemory().UseTransport(transport)));
 
     private static void Map(WebApplication app)
     {

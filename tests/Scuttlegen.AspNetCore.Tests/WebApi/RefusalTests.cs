@@ -85,6 +85,41 @@ public sealed class RefusalTests
         }
     }
 
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    [InlineData(true, true)]
+    public async Task The_answer_follows_the_applications_options_and_has_only_the_named_reasons(bool isController, bool hasService)
+    {
+        using var log = new LogRecorder();
+        await using var store = await OpenAsync(log);
+        var services = new ServiceCollection().AddLogging();
+        if (isController) services.AddControllers().AddJsonOptions(static json => UseSnakeCase(json.JsonSerializerOptions));
+        else services.ConfigureHttpJsonOptions(static json => UseSnakeCase(json.SerializerOptions));
+        if (hasService) services.AddProblemDetails(static o => o.CustomizeProblemDetails = static it => it.ProblemDetails.Instance = "/a");
+        await using var provider = services.BuildServiceProvider();
+        var invalid = await store.TryDispatchAsync((Pear with { Price = -5 }).PrepareAdd(), Cancel);
+        var closed = await store.TryDispatchAsync(Order with { Text = "reason" }, Cancel);
+
+        Assert.Contains("\"errors\":{\"price\":", await WriteAsync(invalid!.ToProblem(store)), StringComparison.Ordinal);
+        Assert.DoesNotContain("opens_at", await WriteAsync(closed!.ToProblem(store).WithReason<BrokenRule>()), StringComparison.Ordinal);
+        var body = await WriteAsync(closed!.ToProblem(store).WithReason<StallClosed>().WithReason<BrokenRule>());
+        Assert.Contains("\"reason_kind\":\"stall.closed\",\"reason\":{\"opens_at\":9}", body, StringComparison.Ordinal);
+        Assert.Equal(hasService, body.Contains("\"instance\":\"/a\"", StringComparison.Ordinal));
+
+        static void UseSnakeCase(JsonSerializerOptions json) =>
+            json.PropertyNamingPolicy = json.DictionaryKeyPolicy = JsonNamingPolicy.SnakeCaseLower;
+
+        async Task<string> WriteAsync(RefusalResult result)
+        {
+            using var written = new MemoryStream();
+            var http = new DefaultHttpContext { RequestServices = provider, Response = { Body = written } };
+            await (isController ? result.ExecuteResultAsync(new ActionContext { HttpContext = http }) : result.ExecuteAsync(http));
+            return System.Text.Encoding.UTF8.GetString(written.ToArray());
+        }
+    }
+
     [Fact]
     public async Task A_peer_without_a_role_is_forbidden_to_write()
     {
@@ -100,7 +135,7 @@ public sealed class RefusalTests
         using var log = new LogRecorder();
         await using var store = await OpenAsync(log);
         var stored = Apple with { Tags = default, Optional = [1] };
-        await store.DispatchAsync(stored.PrepareAdd(), Cancel);
+        await store.DispatchAsync((stored with { Tags = [] }).PrepareAdd(), Cancel);
 
         Assert.Null(await store.TryDispatchAsync(stored.PreparePatch(stored with { Price = 6, Optional = default }), Cancel));
 

@@ -53,21 +53,4 @@ public sealed class RequestTests : SyncTest
         Assert.Empty(store.History);
         Assert.Null(await store.TryDispatchAsync(new Posted(new Post(1, []), []), Cancel));
     }
-
-    [Fact]
-    public async Task Dispatch_stores_a_default_array_and_warns_once()
-    {
-        using var log = new LogRecorder();
-        await using var store = await ClubStore.OpenAsync(o => o with { LoggerFactory = log }, Cancel);
-        var action = new Posted(new Post(1, default), []);
-        Assert.True(store.CanDispatch(action));
-        store.Dispatch(new Left("ann"));
-        Assert.Empty(log.Warnings);
-
-        store.Dispatch(action);
-        store.Dispatch(action);
-        Assert.Equal(1, log.Count(LogLevel.Warning, "'Tags' is missing"));
-        Assert.True(store.State.Posts[1].Tags.IsDefault);
-        Assert.Empty(store.Health.Problems);
-    }
 }

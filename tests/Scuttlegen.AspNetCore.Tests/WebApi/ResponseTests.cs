@@ -1,9 +1,14 @@
+using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Json.Schema;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Scuttlegen.Crdt;
 using Scuttlegen.Crdt.Json;
 
@@ -14,6 +19,8 @@ public sealed partial class ResponseTests
 {
     private static readonly JsonSerializerOptions Values =
         new(JsonSerializerDefaults.Web) { Converters = { new CrdtValueJsonConverter() } };
+
+    private static readonly JsonSerializerOptions Whole = new() { Converters = { new CrdtJsonConverterFactory() } };
 
     private static readonly JsonSerializerOptions AfterClosedConverter = new()
     {
@@ -31,12 +38,42 @@ public sealed partial class ResponseTests
         Assert.Equal("""["Ann","Bob"]""", JsonSerializer.Serialize(club.Names, ValueJson.Default.ORSetString));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Responses_of_all_kinds_hold_values_without_any_setup(bool isSlim)
+    {
+        var builder = isSlim ? WebApplication.CreateSlimBuilder() : WebApplication.CreateBuilder();
+        builder.WebHost.UseUrls("http://127.0.0.1:0");
+        builder.Logging.ClearProviders();
+        builder.Services.AddControllers();
+        await using var app = builder.Build();
+        var club = await CreateClubAsync();
+        app.MapGet("/plain", () => club);
+        app.MapGet("/object", object () => Results.Ok(new { club }));
+        app.MapGet("/written", (HttpResponse response) => response.WriteAsJsonAsync(club, Cancel));
+        app.MapGet("/events", () => TypedResults.ServerSentEvents(new[] { club }.ToAsyncEnumerable()));
+        app.MapGet("/controller", (HttpContext http) => new ObjectResult(club).ExecuteResultAsync(new ActionContext(http, new(), new())));
+        app.MapGet("/removal", () => club.Names.Observe("Ann"));
+        await app.StartAsync(Cancel);
+
+        using var client = new HttpClient { BaseAddress = new Uri(app.Urls.Single()) };
+        foreach (var path in (string[])["plain", "object", "written", "events", "controller"])
+        {
+            var json = await client.GetStringAsync(new Uri(path, UriKind.Relative), Cancel);
+            Assert.Contains("""{"members":{"ann@example.org":{"name":"Ann"}},"names":["Ann","Bob"]""", json, StringComparison.Ordinal);
+            Assert.DoesNotContain("\"state\"", json, StringComparison.Ordinal);
+        }
+
+        Assert.Equal(club.Names.Observe("Ann"), await client.GetFromJsonAsync<ORSet<string>.Removal>("removal", Cancel));
+    }
+
     [Fact]
     public async Task Reading_needs_the_full_form()
     {
         var names = (await CreateClubAsync()).Names;
-        Assert.Equal(names, JsonSerializer.Deserialize<ORSet<string>>(JsonSerializer.Serialize(names), Values));
-        Assert.Equal(names, JsonSerializer.Deserialize(JsonSerializer.Serialize(names), ValueJson.Default.ORSetString));
+        Assert.Equal(names, JsonSerializer.Deserialize<ORSet<string>>(JsonSerializer.Serialize(names, Whole), Values));
+        Assert.Equal(names, JsonSerializer.Deserialize(JsonSerializer.Serialize(names, Whole), ValueJson.Default.ORSetString));
         Assert.Throws<JsonException>(static () => JsonSerializer.Deserialize<ORSet<string>>("""["Ann"]""", Values));
     }
 
@@ -53,7 +90,6 @@ public sealed partial class ResponseTests
         await using var empty = await ClubStore.OpenAsync(cancellationToken: Cancel);
         var club = await CreateClubAsync();
         await using var server = await NotesServer.StartAsync(Map, configure: static builder => builder.Services
-            .ConfigureHttpJsonOptions(static json => json.SerializerOptions.Converters.Add(new CrdtValueJsonConverter()))
             .AddOpenApi(static api => api.AddSchemaTransformer<ValueSchemas>()));
         using var http = new HttpClient { BaseAddress = server.Address };
         var schemas = (await GetAsync("/openapi/v1.json"))["components"]!["schemas"]!.ToJsonString();

@@ -22,7 +22,7 @@ public sealed partial record Fruit(
 public sealed record Stall([EditedBy(AccessRole.Writer)] Table<int, Fruit> Fruits, AccessControl Access);
 
 [Reason("stall.closed")]
-public sealed partial record StallClosed;
+public sealed partial record StallClosed(int OpensAt);
 
 /// <summary>An order whose text chooses who refuses it.</summary>
 [GossipAction]
@@ -50,7 +50,7 @@ public sealed partial class StallStore
     public static bool Verify(FruitOrdered action, Update update) => action.Text != "verifier";
 
     [Guard]
-    public static IReason? IsOpen(Stall stall, FruitOrdered action) => action.Text == "reason" ? new StallClosed() : null;
+    public static IReason? IsOpen(Stall stall, FruitOrdered action) => action.Text == "reason" ? new StallClosed(OpensAt: 9) : null;
 
     [Guard]
     public static bool IsWanted(Stall stall, FruitOrdered action) => action.Text != "guard";

@@ -68,8 +68,8 @@ public sealed class UndoStackTests
         await using var ann = await Author.OpenAsync();
         ann.Stack.Dispatch(new Painted("red"));
         ann.Undo();
-        ann.Stack.Dispatch(new Paid(-5));
-        ann.Stack.Dispatch([new Painted("blue"), new Paid(-5)]);
+        Assert.Equal("DeskRules.IsCovered", ann.Stack.TryDispatch(new Paid(-5))?.DecidedBy);
+        Assert.Throws<ActionRefusedException>(() => ann.Stack.Dispatch([new Painted("blue"), new Paid(-5)]));
         Assert.Equal((false, true), (ann.Stack.CanUndo, ann.Stack.CanRedo));
         ann.Stack.Dispatch(new Paid(5));
         Assert.Equal((true, false), (ann.Stack.CanUndo, ann.Stack.CanRedo));

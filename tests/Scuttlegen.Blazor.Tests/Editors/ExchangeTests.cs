@@ -252,7 +252,7 @@ public sealed class ExchangeTests : IAsyncLifetime
         {
             foreach (var edit in text.PrepareEdits([change]))
             {
-                _store.Dispatch(new Edited(edit));
+                _store.DispatchUnchecked(new Edited(edit));
                 text = text.Apply(edit, new Dot(_store.Source, ++sequence, 0));
             }
         }

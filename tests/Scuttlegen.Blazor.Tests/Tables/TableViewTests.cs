@@ -39,6 +39,21 @@ public sealed class TableViewTests : BunitContext, IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_edit_of_the_top_row_does_not_scroll_a_list_that_grows()
+    {
+        var view = Show(itemSize: 20f);
+        view.WaitForAssertion(() => Assert.Equal(50, view.FindAll("li").Count));
+        await view.InvokeAsync(() => ScrollTo(top: 500, height: 100));
+        var top = _store.State.Tools.ByPrice().Single(tool => tool.Name == view.Find("li").TextContent);
+        Assert.NotEqual(0, top.Id);
+
+        _store.Dispatch([top.PreparePatch(top with { Name = "edited" }), new Tool(50, "last", 60).PrepareAdd()]);
+
+        view.WaitForAssertion(() => Assert.NotEqual(top.Name, view.Find("li").TextContent));
+        Assert.Equal("edited", view.Find("li").TextContent);
+    }
+
+    [Fact]
     public async Task An_open_form_validates_and_keeps_both_changes()
     {
         var view = Show(itemSize: null);
@@ -50,6 +65,15 @@ public sealed class TableViewTests : BunitContext, IAsyncLifetime
         await view.Find("#name").ChangeAsync("mine");
         await view.Find("form").SubmitAsync();
         Assert.Equal(new Tool(0, "mine", 3), _store.State.Tools[0]);
+    }
+
+    // Calls what the script of Virtualize calls in a browser.
+    private void ScrollTo(float top, float height)
+    {
+        var reference = JSInterop.Invocations["Blazor._internal.Virtualize.init"].Single().Arguments[0]!;
+        var callbacks = reference.GetType().GetProperty("Value")!.GetValue(reference)!;
+        var method = callbacks.GetType().GetMethod("OnSpacerBeforeVisible")!;
+        method.Invoke(callbacks, [top, 50 * 20f, height, 0]);
     }
 
     private IRenderedComponent<StockView> Show(float? itemSize)

@@ -57,7 +57,7 @@ public sealed class ErasureInStoreTests : IDisposable
         var erased = await RunAsync(cuts: true, CannotErase, static store => store.Dispatch(new HiddenErased()));
 
         // JSON has the usual form of a text, and the files have the compact one.
-        var json = JsonSerializer.SerializeToElement(erased);
+        var json = JsonSerializer.SerializeToElement(erased, WholeJson.Options);
         var states = json.EnumerateObject().Where(static member => member.Value.ValueKind == JsonValueKind.Object)
             .Select(static member => member.Value.GetProperty("state").GetBytesFromBase64());
         Assert.Equal(CannotErase.Order(), HoldersIn([Encoding.UTF8.GetBytes(json.GetRawText()), .. states]));

@@ -1,5 +1,4 @@
 using CsCheck;
-using Scuttlegen.Extensions;
 using Scuttlegen.Testing;
 using Xunit;
 using Counters = Scuttlegen.Crdt.ORMap<int, Scuttlegen.Crdt.ResettableCounter>;

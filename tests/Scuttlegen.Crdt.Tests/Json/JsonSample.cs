@@ -22,6 +22,9 @@ internal abstract class JsonSample(Type type)
 
     /// <summary>No container shows its bytes if the converter for values is an attribute.</summary>
     public abstract void CheckInContainers();
+
+    /// <summary>A CRDT needs a converter, except in responses, which show its value. Edits, removals and deltas are always whole.</summary>
+    public abstract void CheckDefaults();
 }
 
 /// <param name="value">The value.</param>
@@ -33,13 +36,38 @@ internal sealed class JsonSample<T>(T value, string? shown) : JsonSample(typeof(
 
     public override void CheckInContainers() => ValueJsonTests.CheckInContainers(value, shown);
 
+    public override void CheckDefaults()
+    {
+        var response = new JsonSerializerOptions();
+        Json.CrdtResponses.WriteValues(response);
+        var whole = WholeJson.Of(value);
+        CheckSame(JsonSerializer.Deserialize<T>(whole, response)!);
+        if (Type.IsNested || !Type.GetInterfaces().Any(static one => one.Name == "ICrdt`1"))
+        {
+            Assert.Equal((whole, whole), (JsonSerializer.Serialize(value), JsonSerializer.Serialize(value, response)));
+            return;
+        }
+
+        var refusal = Assert.Throws<NotSupportedException>(() => JsonSerializer.Serialize(new Holder(value, [], []), JsonSerializerOptions.Web));
+        Assert.Contains("CrdtJsonConverterFactory()", refusal.Message, StringComparison.Ordinal);
+        if (shown is null)
+        {
+            Assert.Throws<NotSupportedException>(() => JsonSerializer.Serialize(value, response));
+            return;
+        }
+
+        Assert.Equal(shown, JsonSerializer.Serialize(value, response));
+        using var bridge = new CrdtJsonScope(CrdtJsonForm.Value);
+        Assert.Equal(shown, JsonSerializer.Serialize(value));
+    }
+
     public override void CheckRoundTrip()
     {
-        var json = JsonSerializer.Serialize(value);
+        var json = WholeJson.Of(value);
         var state = Convert.ToBase64String(CodecLaws.Encode(value));
         Assert.Equal(shown is null ? $$"""{"state":"{{state}}"}""" : $$"""{"value":{{shown}},"state":"{{state}}"}""", json);
         CheckSame(JsonSerializer.Deserialize<T>(json)!);
-        Assert.Equal(json, JsonSerializer.Serialize(JsonSerializer.Deserialize<T>(json)));
+        Assert.Equal(json, WholeJson.Of(JsonSerializer.Deserialize<T>(json)));
         CheckSame(JsonSerializer.Deserialize<T>($$"""{"state":"{{state}}"}""")!);
         CheckSame(JsonSerializer.Deserialize<T>($$""" { "state" : "{{state}}", "value" : {"edited":[1,{}]} } """)!);
 
@@ -49,7 +77,7 @@ internal sealed class JsonSample<T>(T value, string? shown) : JsonSample(typeof(
             foreach (var culture in new[] { "sv-SE", "tr-TR", "de-DE", "ar-SA" })
             {
                 CultureInfo.CurrentCulture = CultureInfo.GetCultureInfo(culture);
-                Assert.Equal(json, JsonSerializer.Serialize(value));
+                Assert.Equal(json, WholeJson.Of(value));
                 CheckSame(JsonSerializer.Deserialize<T>(json)!);
             }
         }
@@ -58,7 +86,7 @@ internal sealed class JsonSample<T>(T value, string? shown) : JsonSample(typeof(
             CultureInfo.CurrentCulture = before;
         }
 
-        var web = JsonSerializerOptions.Web;
+        var web = WholeJson.Web;
         var held = JsonSerializer.Deserialize<Holder>(JsonSerializer.Serialize(new Holder(value, [value, value], new() { ["a"] = value }), web), web)!;
         foreach (var copy in new[] { held.One, held.Many[0], held.Many[1], held.Named["a"] }) CheckSame(copy);
     }

@@ -83,11 +83,11 @@ public sealed class JsonTests
 
     private static readonly JsonSerializerOptions Strict = new() { UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow };
     private static readonly JsonSerializerOptions SmallPieces = new() { DefaultBufferSize = 16 };
-    private static readonly JsonSerializerOptions EnumsByName = new() { Converters = { new JsonStringEnumConverter() } };
+    private static readonly JsonSerializerOptions EnumsByName = new() { Converters = { new JsonStringEnumConverter(), new CrdtJsonConverterFactory() } };
 
     public static TheoryData<int> Indices => [.. Enumerable.Range(0, Samples.Length)];
 
-    private static string Json => JsonSerializer.Serialize(Five);
+    private static string Json => WholeJson.Of(Five);
 
     private static string State => Convert.ToBase64String(CodecLaws.Encode(Five));
 
@@ -102,6 +102,10 @@ public sealed class JsonTests
     [Theory]
     [MemberData(nameof(Indices))]
     public void The_converter_as_an_attribute_shows_only_values_in_each_container(int index) => Samples[index].CheckInContainers();
+
+    [Theory]
+    [MemberData(nameof(Indices))]
+    public void Without_a_converter_nothing_leaks_and_nothing_is_lost(int index) => Samples[index].CheckDefaults();
 
     [Fact]
     public void No_type_is_missing()
@@ -204,7 +208,7 @@ public sealed class JsonTests
     public async Task Values_are_read_from_json_that_arrives_in_pieces()
     {
         ReplicatedText[] texts = [Note, ReplicatedText.Empty.Insert(0, new string('x', 1000), First), Note];
-        var json = new MemoryStream(JsonSerializer.SerializeToUtf8Bytes(texts));
+        var json = new MemoryStream(JsonSerializer.SerializeToUtf8Bytes(texts, WholeJson.Options));
         var read = await JsonSerializer.DeserializeAsync<ReplicatedText[]>(json, SmallPieces, TestContext.Current.CancellationToken);
         Assert.Equal(texts, read);
     }
@@ -228,7 +232,7 @@ public sealed class JsonTests
     {
         var page = new JsonPage(Five, Tags);
         var json = JsonSerializer.Serialize(page, JsonPageContext.Default.JsonPage);
-        Assert.Equal(JsonSerializer.Serialize(page), json);
+        Assert.Equal(WholeJson.Of(page), json);
         Assert.Equal(page, JsonSerializer.Deserialize(json, JsonPageContext.Default.JsonPage));
     }
 
@@ -290,7 +294,7 @@ public sealed class JsonTests
 
 internal sealed record JsonPage(GCounter Likes, ORSet<string> Tags);
 
-[JsonSourceGenerationOptions(Converters = [typeof(CrdtJsonConverter<ORSet<string>>)])]
+[JsonSourceGenerationOptions(Converters = [typeof(CrdtJsonConverter<ORSet<string>>), typeof(CrdtJsonConverter<GCounter>)])]
 [JsonSerializable(typeof(JsonPage))]
 [JsonSerializable(typeof(string))]
 internal sealed partial class JsonPageContext : JsonSerializerContext;

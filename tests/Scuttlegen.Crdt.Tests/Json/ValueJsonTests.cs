@@ -19,9 +19,9 @@ public sealed class ValueJsonTests
     public void A_map_of_states_shows_no_removed_data()
     {
         var map = ORMap<string, JsonTeam>.Empty
-            .UpdateAny("k", static team => team.With(members: team.Members.Add("ann", First))).Value
-            .UpdateAny("k", static team => team.With(members: team.Members.Remove("ann", Peers.Dot(0, 2)))).Value
-            .UpdateAny("k", static team => team.With(members: team.Members.Add("bob", Peers.Dot(0, 3)))).Value;
+            .Update("k", static team => team.With(members: team.Members.Add("ann", First))).Value
+            .Update("k", static team => team.With(members: team.Members.Remove("ann", Peers.Dot(0, 2)))).Value
+            .Update("k", static team => team.With(members: team.Members.Add("bob", Peers.Dot(0, 3)))).Value;
         var teams = new Response<ORMap<string, JsonTeam>>(map);
         const string Expected = """{"Shown":{"k":{"Members":["bob"],"Marks":null}}}""";
 
@@ -32,7 +32,7 @@ public sealed class ValueJsonTests
     [Fact]
     public void The_attribute_leaves_other_properties_alone()
     {
-        var written = JsonSerializer.Serialize<object[]>([new Response<GCounter>(GCounter.Empty), GCounter.Empty]);
+        var written = WholeJson.Of<object[]>([new Response<GCounter>(GCounter.Empty), GCounter.Empty]);
         Assert.Equal("""[{"Shown":0},{"value":0,"state":"oA=="}]""", written);
     }
 
@@ -107,7 +107,7 @@ public sealed class ValueJsonTests
         Assert.Equal($$"""{"Shown":{{shown}}}""", JsonSerializer.Serialize(new Response<T>(container)));
 
     private static ORMap<string, T> MapOf<T>(T value)
-        where T : ICrdt<T>, ICborCodec<T> => ORMap<string, T>.Empty.UpdateAny("k", _ => new Mutation<T, T>(value, value));
+        where T : ICrdt<T>, ICborCodec<T> => ORMap<string, T>.Empty.Update("k", _ => new Mutation<T, T>(value, value));
 
     internal sealed record Response<T>([property: JsonConverter(typeof(CrdtValueJsonConverter))] T Shown);
 

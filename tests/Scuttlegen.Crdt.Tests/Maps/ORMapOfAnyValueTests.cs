@@ -1,4 +1,3 @@
-using Scuttlegen.Extensions;
 using Scuttlegen.Runtime;
 using Scuttlegen.Testing;
 using Scuttlegen.Wire;

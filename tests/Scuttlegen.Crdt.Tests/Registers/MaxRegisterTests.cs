@@ -39,6 +39,6 @@ public sealed class MaxRegisterTests : HistoryTests<MaxRegister<decimal>, MaxReg
         Assert.False(MaxRegister<int>.Empty.TryGetValue(out _));
         Assert.Equal(4, MaxRegister<int>.Empty.GetValueOrDefault(4));
         Assert.Throws<ArgumentNullException>("value", () => MaxRegister<string>.Empty.Raise(null!));
-        Assert.Throws<UnsupportedValueTypeException>(() => MaxRegister<Version>.Empty.Raise(new Version(1, 0)));
+        Assert.Throws<UnsupportedValueTypeException>(() => MaxRegister<Uri>.Empty.Raise(new Uri("urn:one")));
     }
 }

@@ -39,6 +39,6 @@ public sealed class MinRegisterTests : HistoryTests<MinRegister<decimal>, MinReg
         Assert.False(MinRegister<int>.Empty.TryGetValue(out _));
         Assert.Equal(4, MinRegister<int>.Empty.GetValueOrDefault(4));
         Assert.Throws<ArgumentNullException>("value", () => MinRegister<string>.Empty.Lower(null!));
-        Assert.Throws<UnsupportedValueTypeException>(() => MinRegister<Version>.Empty.Lower(new Version(1, 0)));
+        Assert.Throws<UnsupportedValueTypeException>(() => MinRegister<Uri>.Empty.Lower(new Uri("urn:one")));
     }
 }

@@ -24,7 +24,7 @@ public sealed class ReplicatedTreeInStoreTests
         Assert.Equal("top", Assert.Single(store.State.Folders).Value);
         Assert.Equal(["c", "a"], store.State.Folders.Below(TreeNodeId.Trash).Select(static node => node.Value));
         Assert.Equal(7, store.State.Folders.MoveCount);
-        Assert.Equal(store.State, JsonSerializer.Deserialize<Library>(JsonSerializer.Serialize(store.State)));
+        Assert.Equal(store.State, JsonSerializer.Deserialize<Library>(WholeJson.Of(store.State)));
     }
 
     private static TreeNodeId Named(Library library, string name) => library.Folders.Single(node => node.Value == name).Id;

@@ -19,7 +19,7 @@ public sealed partial class ReferencePages
             else:
 
             ```csharp
-            await using var store = await BoardStore.OpenAsync(o => o.UseSqlite("board.db").UseEd25519() with { Room = "kitchen" });
+            await using var store = await BoardStore.OpenAsync(o => o.UseSqlite("board.db") with { Room = "kitchen" });
             ```
 
             An invalid value throws an `ArgumentException`, whose message names the option and the values that it takes.

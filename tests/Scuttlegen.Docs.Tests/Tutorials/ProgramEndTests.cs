@@ -1,15 +1,18 @@
-using System.Diagnostics;
-using Microsoft.CodeAnalysis;
 using Xunit;
 
 namespace Scuttlegen.Docs.Tests.Tutorials;
 
 /// <summary>Programs without a logger, each in a process of its own, that end without disposing their store.</summary>
-public sealed class ProgramEndTests(ProgramEndTests.BuiltProgram program) : IClassFixture<ProgramEndTests.BuiltProgram>, IDisposable
+public sealed class ProgramEndTests(ProgramEndTests.Tally program) : IClassFixture<ProgramEndTests.Tally>, IDisposable
 {
     private const string Source = """
+        using System.Runtime.InteropServices;
         using Scuttlegen;
 
+        var handled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var own = args is [_, "handled"]
+            ? PosixSignalRegistration.Create(PosixSignal.SIGTERM, signal => { signal.Cancel = true; handled.SetResult(); })
+            : null;
         var store = await TallyStore.OpenAsync(o => args[0] switch
         {
             "alone" => o.AllowUnsigned().UseTransport(new InMemoryNetwork().Connect()),
@@ -20,8 +23,18 @@ public sealed class ProgramEndTests(ProgramEndTests.BuiltProgram program) : ICla
         if (args[0] is "throw" or "silent") store.Subscribe(tally => TallyStore.Add(tally, new Added(1 - tally.Value)), Delivery.Immediate);
         store.Dispatch(new Added(1));
         if (args[0] == "handler") AppDomain.CurrentDomain.ProcessExit += (_, _) => store.Dispatch(new Added(1));
+        if (args is ["signal", var ends])
+        {
+            for (var i = 1; i < 1000; i++) store.Dispatch(new Added(1));
+            kill(Environment.ProcessId, 15);
+            await (ends == "ends" ? Task.Delay(Timeout.Infinite) : handled.Task);
+            store.Dispatch(new Added(1));
+        }
+
         if (args[0] == "exit") Environment.Exit(0);
         if (args[0] == "locked") store.Dispatch(_ => { Environment.Exit(0); return new Added(1); });
+
+        [DllImport("libc")] static extern int kill(int process, int signal);
 
         [GossipAction] public sealed partial record Added(int By);
         public sealed record Tally(int Value) { public static Tally Initial { get; } = new(0); }
@@ -47,6 +60,19 @@ public sealed class ProgramEndTests(ProgramEndTests.BuiltProgram program) : ICla
     }
 
     [Theory]
+    [InlineData("ends", 143, "1000")]
+    [InlineData("handled", 0, "1001")]
+    public async Task A_signal_stores_the_last_actions_and_the_application_decides_whether_it_ends(
+        string handling, int exitCode, string stored)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no kill.");
+
+        Assert.Equal(("0", ""), await RunAsync(["signal", handling], exitCode));
+
+        Assert.Equal((stored, ""), await RunAsync("return"));
+    }
+
+    [Theory]
     [InlineData("throw", "at TallyStore.Add(")]
     [InlineData("alone", "Add UseSqlite to keep them")]
     [InlineData("locked", "The process ends before the store has stored")]
@@ -56,34 +82,14 @@ public sealed class ProgramEndTests(ProgramEndTests.BuiltProgram program) : ICla
     [Fact]
     public async Task The_null_logger_stays_silent() => Assert.Equal(("0", ""), await RunAsync("silent"));
 
-    private async Task<(string Output, string Errors)> RunAsync(string mode)
+    private Task<(string Output, string Errors)> RunAsync(string mode) => RunAsync([mode], exitCode: 0);
+
+    private async Task<(string Output, string Errors)> RunAsync(string[] mode, int exitCode)
     {
-        var cancellation = TestContext.Current.CancellationToken;
-        var tests = Path.ChangeExtension(typeof(ProgramEndTests).Assembly.Location, null);
-        string[] arguments = ["exec", "--runtimeconfig", $"{tests}.runtimeconfig.json", "--depsfile", $"{tests}.deps.json"];
-        using var process = Process.Start(new ProcessStartInfo("dotnet", [.. arguments, program.Location, mode])
-        {
-            WorkingDirectory = _folder.FullName,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
-        var errors = await process.StandardError.ReadToEndAsync(cancellation);
-        await process.WaitForExitAsync(cancellation);
-        Assert.True(process.ExitCode == 0, errors);
-        return (await process.StandardOutput.ReadToEndAsync(cancellation), errors);
+        var run = await program.RunAsync(_folder, mode);
+        Assert.True(run.ExitCode == exitCode, $"{run.ExitCode}: {run.Errors}");
+        return (run.Output, run.Errors);
     }
 
-    /// <summary>The program stands beside the tests, so that it finds their libraries.</summary>
-    public sealed class BuiltProgram : IDisposable
-    {
-        public BuiltProgram()
-        {
-            var emitted = Compiler.Generate([new("Program.cs", Source)], CancellationToken.None).Program.Emit(Location);
-            Assert.True(emitted.Success, string.Join('\n', emitted.Diagnostics));
-        }
-
-        public string Location { get; } = Path.Combine(AppContext.BaseDirectory, $"Program{Environment.ProcessId}.exe");
-
-        public void Dispose() => File.Delete(Location);
-    }
+    public sealed class Tally() : BuiltProgram(Source);
 }

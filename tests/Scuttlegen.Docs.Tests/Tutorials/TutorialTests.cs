@@ -43,7 +43,7 @@ public sealed class TutorialTests : IDisposable
             var reducers = string.Join('\n', step.Files.Remove("Program.cs").Values);
             var (program, findings) = await Compiler.CompileAsync(step.Files, runAnalyzers: reducers != analyzed, timeout.Token);
             analyzed = reducers;
-            if (step.Output.StartsWith("warning ", StringComparison.Ordinal))
+            if (step.Output.StartsWith("error ", StringComparison.Ordinal))
             {
                 Assert.Equal(step.Output.TrimEnd(), string.Join('\n', findings));
                 continue;
@@ -63,17 +63,18 @@ public sealed class TutorialTests : IDisposable
         await using var nats = await NatsServer.StartAsync("jetstream { store_dir: \".\" }");
         var poll = ShownCodeTests.BlocksOf("README.md")[0].Replace("nats://127.0.0.1:4222", nats.Url, StringComparison.Ordinal);
         var (program, _) = await Compiler.CompileAsync([new("poll.cs", poll)], runAnalyzers: false, timeout.Token);
-        await VoteAsync(2, "ann", "bob");
-        await VoteAsync(3, "cat");
+        await VoteAsync(1, "ann");
+        await VoteAsync(3, "ann", "bob");
+        await VoteAsync(4, "cat");
 
         // If the input is closed, as in a pipe, the program does not wait for Enter.
         var piped = new Terminal();
         piped.PressEnter();
         await piped.RunAsync(() => Start(program, ["dan"])).WaitAsync(timeout.Token);
-        Assert.Contains("Votes: 4", piped.Text, StringComparison.Ordinal);
+        Assert.Contains("Votes: 5", piped.Text, StringComparison.Ordinal);
 
         await nats.StopAsync();
-        await VoteAsync(4, "cat");
+        await VoteAsync(5, "cat");
 
         async Task VoteAsync(int votes, params string[] voters)
         {

@@ -35,7 +35,7 @@ internal sealed class AccessNet(int seed, AccessRole others = AccessRole.None)
 
     public static Stamp Write(Replica<Notebook> peer, object action)
     {
-        var stamp = peer.Dispatch(NotebookStore.Table.Kinds.IndexOf(KindOf(action)), action, 0);
+        var stamp = peer.DispatchUnchecked(NotebookStore.Table.Kinds.IndexOf(KindOf(action)), action, 0);
         peer.EndTurn(TimeSpan.Zero);
         peer.StoreOutput();
         return stamp;

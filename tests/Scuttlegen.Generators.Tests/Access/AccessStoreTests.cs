@@ -59,7 +59,8 @@ public sealed class AccessStoreTests
         await using var bob = await Open(network, 2, Genesis.Parse(invitation));
         await using var stranger = await Open(network, 3, Genesis.Create(AccessNet.Id(3), "home"));
 
-        bob.Dispatch(new Noted("too early"));
+        Assert.Throws<ActionRefusedException>(() => bob.Dispatch(new Noted("too early")));
+        bob.DispatchUnchecked(new Noted("too early"));
         Assert.Empty(bob.State.Notes);
         Assert.False(bob.State.Access.MayWrite(bob.Source.Peer));
         bob.Dispatch(new Knocked("bob"));

@@ -24,7 +24,7 @@ public sealed class ContractListingTests
 
     [Fact]
     public void All_that_is_declared() => Assert.Equal(["\"a\" A []", "\"b\" B [By:int32, Note:text?]", "*DRAWS*\"the store\" \"R.M(b)\"",
-        "*CALLS*\"the store\" \"b\" 1 \"R.M(b)\" Next:V", "*STORE*\"the store\""], List());
+        "*CALLS*\"the store\" \"b\" 1 \"R.M(b)\" Next:V", "*STORE*\"the store\"", "*STORE*\"the store\" OrdersByClock"], List());
 
     [Theory]
     [InlineData("\"b\" B [By:int32]", "\"b\" B [By:int32, Note:text?=]")]
@@ -36,7 +36,7 @@ public sealed class ContractListingTests
         Assert.Equal("*BROKEN**DRAWS*\"the store\" \"R.M(b)\"", List("# wire contract 2\n*DRAWS*\"the store\" \"R.Old(b)\"\n")![2]);
 
     [Fact]
-    public void Nothing_beside_a_file_that_cannot_be_read() => Assert.Equal(["*UNREADABLE*"], List("# wire contract 9\n"));
+    public void Nothing_beside_a_file_that_cannot_be_read() => Assert.Empty(List("# wire contract 9\n")!);
 
     [Theory]
     [InlineData(null, "*STATE*\"the store\" 2 S[V:int32]")]
@@ -59,7 +59,7 @@ public sealed class ContractListingTests
             new Options(asked));
         var compilation = GeneratorRun.Compile([("Source.cs", source)], references: references);
         var listed = driver.RunGenerators(compilation, TestContext.Current.CancellationToken)
-            .GetRunResult().Results.Single().GeneratedSources.SingleOrDefault();
+            .GetRunResult().Results.Single().GeneratedSources.FirstOrDefault();
         return listed.SourceText?.ToString().Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1).Select(line => line[3..]).ToList();
     }
 

@@ -96,7 +96,7 @@ public sealed class GrownKeyTests
     private static void AssertReported(IReadOnlyList<Diagnostic> findings)
     {
         var found = Assert.Single(findings);
-        Assert.Equal(("SCUT3036", DiagnosticSeverity.Warning, "Priority"), (found.Id, found.DefaultSeverity, TextAt(found)));
+        Assert.Equal(("SCUT3036", DiagnosticSeverity.Error, "Priority"), (found.Id, found.DefaultSeverity, TextAt(found)));
         Assert.StartsWith(
             "'Priority' is appended to 'Shop.Card'", found.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }

@@ -34,6 +34,7 @@ public sealed class MeaningTests
             "*TYPE*\"Rated\" @0 enum Shop.Severity:int32(Minor=0, Major=1, Critical=2)",
             "\"Touched\" Shop.Touched []",
             "*STORE*\"TheStore\"",
+            "*STORE*\"TheStore\" OrdersByClock",
             "*STATE*\"TheStore\" 1 Shop.S[Doc:codec(Shop.Doc)]",
             "*TYPE*\"TheStore\" 1 @0 Shop.Doc[Up:codec(Scuttlegen.Crdt.GCounter), Down:codec(Scuttlegen.Crdt.GCounter), "
                 + "Worst:codec(Scuttlegen.Crdt.LWWRegister`1, enum Shop.Severity:int32(Minor=0, Major=1, Critical=2))]",

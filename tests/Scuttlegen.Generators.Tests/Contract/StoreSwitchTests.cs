@@ -17,17 +17,40 @@ public sealed class StoreSwitchTests
     private const string Kind = "\"A\" Shop.A []\n";
 
     [Theory]
-    [InlineData("", Plain)]
+    [InlineData("", Plain + Clock)]
+    [InlineData(", OrdersByClock = false", Plain)]
+    [InlineData(", HasAuthority = true", Plain + Authority)]
     [InlineData(", OrdersByClock = true", Plain + Clock)]
     [InlineData(", OrdersByClock = false, HasAuthority = true", Plain + Authority)]
     [InlineData(", OrdersByClock = true, HasAuthority = true", Plain + Authority + Clock)]
     public void A_release_lists_the_switches_that_are_on(string switches, string expected) => Assert.Equal(expected, List(switches, null));
 
     [Fact]
-    public void A_release_says_that_a_switch_is_off() => Assert.Equal("*BROKEN*" + Clock + Plain, List("", Plain + Clock));
+    public void A_release_says_that_a_switch_is_off() =>
+        Assert.Equal("*BROKEN*" + Clock + Plain, List(", OrdersByClock = false", Plain + Clock));
+
+    [Fact]
+    public void A_release_does_not_switch_the_order_on_by_default() => Assert.Equal("*BROKEN*" + Clock + Plain, List("", Plain));
 
     [Theory]
-    [InlineData("", Clock, "OrdersByClock")]
+    [InlineData(1, "", 1)]
+    [InlineData(2, "", 1)]
+    [InlineData(3, "", 0)]
+    [InlineData(3, Plain, 1)]
+    [InlineData(3, Plain + Clock, 0)]
+    public async Task A_store_that_may_be_released_without_the_order_of_the_clock_must_choose(int format, string shipped, int errors)
+    {
+        Assert.Equal(errors, await CountAsync(""));
+        Assert.Equal(0, await CountAsync(", OrdersByClock = true"));
+        Assert.Equal(shipped == Plain + Clock ? 1 : 0, await CountAsync(", OrdersByClock = false"));
+
+        async Task<int> CountAsync(string switches) => (await Tracking.AnalyzeAll(
+            Tracking.Usings + State + Store("Store1", switches),
+            [("WireContract.Shipped.txt", $"# wire contract {format}\n{Kind}{shipped}")])).Count(static found => found.Id == "SCUT3026");
+    }
+
+    [Theory]
+    [InlineData(", HasAuthority = true", Clock, "OrdersByClock")]
     [InlineData(", OrdersByClock = false", Clock, "OrdersByClock")]
     [InlineData(", OrdersByClock = true", Authority + Clock, "HasAuthority")]
     public async Task Switching_off_is_an_error(string switches, string shipped, string off)
@@ -48,12 +71,12 @@ public sealed class StoreSwitchTests
         [("WireContract.Shipped.txt", $"# wire contract {format}\n{Kind}{shipped}")]));
 
     [Fact]
-    public Task An_earlier_version_may_stand_beside_the_store() =>
-        Tracking.Finds(State + Store("Earlier", "") + Store("Store1", ", OrdersByClock = true"), Kind + Plain + Clock);
+    public Task An_earlier_version_may_stand_beside_the_store() => Tracking.Finds(
+        State + Store("Earlier", ", OrdersByClock = false") + Store("Store1", ", OrdersByClock = true"), Kind + Plain + Clock);
 
     [Fact]
     public Task The_switch_of_one_store_does_not_bind_another() => Tracking.Finds(
-        State + Store("Store1", ", OrdersByClock = true") + "[GossipStore(typeof(S))] public sealed partial class Other;",
+        State + Store("Store1", ", OrdersByClock = true") + "[GossipStore(typeof(S), OrdersByClock = false)] sealed partial class Other;",
         Kind + "*STORE*\"Other\"\n" + Plain + Clock);
 
     [Fact]

@@ -36,7 +36,12 @@ internal static partial class Tracking
         return [.. found.Select(d => d.GetMessage(CultureInfo.InvariantCulture))];
     }
 
+    /// <summary>Leaves out that a store must choose its order, which nearly each short contract of a test would ask for.</summary>
     public static async Task<ImmutableArray<Diagnostic>> Analyze(
+        string source, IEnumerable<(string Path, string Text)> files, IEnumerable<MetadataReference>? references = null, string late = "")
+        => (await AnalyzeAll(source, files, references, late)).RemoveAll(static found => found.Properties.ContainsKey("Unchosen"));
+
+    public static async Task<ImmutableArray<Diagnostic>> AnalyzeAll(
         string source, IEnumerable<(string Path, string Text)> files, IEnumerable<MetadataReference>? references = null, string late = "")
     {
         var (_, output) = GeneratorRun.Run(GeneratorRun.Compile([("Source.cs", source)], references: references));

@@ -53,7 +53,7 @@ public sealed class BroughtTests
 
         Assert.Equal(generated[0], generated[1]);
         var store = generated[0];
-        Assert.Contains("Dispatch(global::Lib.Ticked action)", store, StringComparison.Ordinal);
+        Assert.Contains("IDispatchesGossiped<global::Lib.Ticked>", store, StringComparison.Ordinal);
         Assert.Contains("global::Lib.Clock.Tick(current.Clock, action)", store, StringComparison.Ordinal);
 
         Assert.Equal(2, Count(store, "if (!global::Lib.Clock.IsOpen(current.Clock, (object)action)) break;"));

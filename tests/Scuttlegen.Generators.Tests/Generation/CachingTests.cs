@@ -152,7 +152,7 @@ public sealed class CachingTests
                 [Reducer] public static S Add(S state, A action) => new(state.V + action.By);
                 [Guard] public static bool Fits(S state, A action) => state.V < 100;
             }
-            [GossipStore(typeof(S), GenericDispatch = true)] internal sealed partial class Store1;
+            [GossipStore(typeof(S))] internal sealed partial class Store1;
             """;
         var cancellation = TestContext.Current.CancellationToken;
         var compilation = GeneratorRun.Compile(App);

@@ -38,6 +38,37 @@ public sealed class ExactnessTests
         Assert.False(IsExact(GeneratorRun.Run(consumer).Files));
     }
 
+    [Theory]
+    [InlineData("record P(int V) { public int V { get; init; } = V > 0 ? V : throw new Exception(); }", false)]
+    [InlineData("record P(string V) { public string V { get; init; } = V ?? throw new Exception(); }", false)]
+    [InlineData("record P(int V) { public int V { get; init; } = Check.Of(V); }", false)]
+    [InlineData("record P(int V) { public int V { get; init; } = V; public int W { get; init; } = 10 / V; }", false)]
+    [InlineData("record P(int V) { public Cents W { get; init; } = V; }", false)]
+    [InlineData("record P(int V) : Base(Check.Of(V));", false)]
+    [InlineData("record P(int V) : Checked(V);", false)]
+    [InlineData("record P { public P(int v) { Check.Of(v); V = v; } public int V { get; init; } }", false)]
+    [InlineData("record P { public int V { get; init => field = Check.Of(value); } }", false)]
+    [InlineData("record P { private readonly int _v; public int V { get => _v; init { Check.Of(value); _v = value; } } }", false)]
+    [InlineData("record P(int V);", true)]
+    [InlineData("record P(int V) : Base(V);", true)]
+    [InlineData("record P(int V) { public int V { get; init; } = V; public string W { get; init; } = string.Empty; }", true)]
+    [InlineData("record P(int V) { public P(string text) : this(text.Length) { } public int Twice => 2 * V; }", true)]
+    public void Code_that_may_throw_while_decoding_is_found_at_any_depth(string part, bool isExact)
+    {
+        var types = $$"""
+            using System; using System.Collections.Immutable; using Scuttlegen;
+            public sealed {{part}}
+            public sealed record Holder(P? Part);
+            [GossipAction] public sealed partial record Inner(P Part);
+            public abstract record Base(int V);
+            public abstract record Checked(int V) { public int V { get; init; } = Check.Of(V); }
+            public readonly record struct Cents(int V) { public static implicit operator Cents(int v) => new(Check.Of(v)); }
+            public static class Check { public static int Of(int v) => v > 0 ? v : throw new Exception(); }
+            """;
+        foreach (var held in new[] { "P", "Holder", "ImmutableArray<Holder>", "(int, P)", "Inner" })
+            Assert.Equal((held, isExact), (held, IsExact($"{types} [GossipAction] public sealed partial record A({held} Held);")));
+    }
+
     private static bool IsExact(string action) => IsExact(GeneratorRun.Run(GeneratorRun.Compile(action + Rest)).Files);
 
     private static bool IsExact(SortedDictionary<string, string> files)

@@ -5,22 +5,19 @@ using Scuttlegen.Generators.Tests.Support;
 
 namespace Scuttlegen.Generators.Tests.Generation;
 
-/// <summary><c>Add…Store</c> takes the lambda of <c>OpenAsync</c>. Calls that compiled without that form bind as they did.</summary>
+/// <summary><c>Add…Store</c> takes the lambda of <c>OpenAsync</c>, or one that also gets the services.</summary>
 public sealed class RegistrationTests
 {
     private const string Store = """
         global using System;
         global using Microsoft.Extensions.DependencyInjection;
         global using Scuttlegen;
-        global using Scuttlegen.Extensions;
 
         namespace Shop;
 
         public sealed record Hall(int Seats = 0);
         [GossipStore(typeof(Hall))] public sealed partial class HallStore;
         """;
-
-    private static readonly string Imports = Store[..Store.IndexOf("namespace", StringComparison.Ordinal)];
 
     private static readonly string[] Namespaces = ["", "Shop", "Shop.Web", "Other", "Microsoft.Extensions.DependencyInjection"];
 
@@ -30,54 +27,33 @@ public sealed class RegistrationTests
     [Theory]
     [InlineData("o => o with { Room = \"a\" }", 1)]
     [InlineData("(services, o) => o", 2)]
-    [InlineData("null", 2)]
-    [InlineData("configure: null", 2)]
-    [InlineData("default", 2)]
-    [InlineData("delegate { return new StoreOptions(); }", 2)]
+    [InlineData("configure: (services, o) => o", 2)]
     public void Only_a_function_of_one_parameter_chooses_the_short_form(string argument, int parameters)
     {
         var calls = Methods.Select(method => $"services.{method.Name}({method.Argument}{argument})").ToList();
-        var bound = Bind(Generate([Store, .. Namespaces.Select(space => Caller(space, import: "", calls))]));
+        var bound = Bind(Generate([Store, .. Namespaces.Select(space => Caller(space, calls))]));
 
         Assert.Equal(Namespaces.Length * Methods.Length * 2, bound.Count);
         Assert.All(bound, method => Assert.Equal(parameters + 1, ((INamedTypeSymbol)method.Parameters[^1].Type).Arity));
     }
 
-    [Theory]
-    [InlineData(true, "IServiceCollection")]
-    [InlineData(true, "System.Collections.Generic.IEnumerable<ServiceDescriptor>")]
-    [InlineData(false, "IServiceCollection")]
-    public void An_own_helper_is_still_called_from_each_namespace(bool isInProjectOfStore, string receiver)
-    {
-        var library = GeneratorRun.ReferencesAnd(Generate([Store]).WithAssemblyName("Library")).ToList();
-        var calls = Methods.Select(static method => $"services.{method.Name}({method.Argument}o => o)").ToList();
-        var helpers = string.Concat(Methods.Select(method =>
-            $"internal static void {method.Name}(this {receiver} all, {method.Parameter}Func<StoreOptions, StoreOptions> set) {{ }}"));
-        foreach (var home in Namespaces)
-        {
-            string[] files = [In(home, $"static class Own {{ {helpers} }}"), .. Namespaces.Select(space => Caller(space, home, calls))];
-            var program = isInProjectOfStore ? Generate([Store, .. files]) : Generate([Imports, .. files], library);
-            Assert.All(Bind(program), method => Assert.Equal((home, "Own"), (home, method.ContainingType.Name)));
-        }
-    }
-
     [Fact]
     public void A_helper_of_another_shape_can_use_the_short_form() =>
-        Assert.Single(Bind(Generate([Store, "class C { void AddHallStore(IServiceCollection all) => all.AddHallStore(o => o); }"])));
+        Assert.Single(Bind(Generate([Store + "class C { void AddHallStore(IServiceCollection all) => all.AddHallStore(o => o); }"])));
 
     private static string In(string space, string code) => space == "" ? code : $"namespace {space} {{ {code} }}";
 
-    private static string Caller(string space, string import, List<string> calls)
+    private static string Caller(string space, List<string> calls)
     {
         var body = string.Concat(calls.Select(static call => call + ";"));
         var methods = $"void A(IServiceCollection services) {{ {body} }} void B(ServiceCollection services) {{ {body} }}";
-        return (import is "" or "Shop" ? "using Shop;" : $"using Shop; using {import};") + In(space, $"class Caller {{ {methods} }}");
+        return "using Shop;" + In(space, $"class Caller {{ {methods} }}");
     }
 
-    private static Compilation Generate(string[] files, IEnumerable<MetadataReference>? references = null)
+    private static Compilation Generate(string[] files)
     {
         var sources = files.Select(static (text, i) => ($"{i}.cs", text));
-        return GeneratorRun.Run(GeneratorRun.Compile(sources, language: LanguageVersion.CSharp12, references: references)).Output;
+        return GeneratorRun.Run(GeneratorRun.Compile(sources, language: LanguageVersion.CSharp12)).Output;
     }
 
     private static List<IMethodSymbol> Bind(Compilation program)

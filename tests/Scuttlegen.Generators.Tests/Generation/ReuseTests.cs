@@ -9,7 +9,10 @@ namespace Scuttlegen.Generators.Tests.Generation;
 public sealed class ReuseTests
 {
     /// <summary><c>SCUTTLEGEN_EDITS</c> is how many edits each seed makes.</summary>
-    internal static int Edits => int.Parse(Environment.GetEnvironmentVariable("SCUTTLEGEN_EDITS") ?? "60", CultureInfo.InvariantCulture);
+    internal static int Edits =>
+        int.TryParse(Environment.GetEnvironmentVariable("SCUTTLEGEN_EDITS"), CultureInfo.InvariantCulture, out var count)
+            ? count
+            : QuickRun.Shorten(60);
 
     [Theory, Slow]
     [InlineData(1)]

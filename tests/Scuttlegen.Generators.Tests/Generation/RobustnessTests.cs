@@ -73,7 +73,7 @@ public sealed class RobustnessTests
     {
         var source = new[] { Sources.Counter, Sources.Composed, Sources.EveryMember, Sources.Hooks, Sources.CrdtStates, Sources.Access, Sources.Migrated }[program];
         var tokens = CSharpSyntaxTree.ParseText(source, cancellationToken: TestContext.Current.CancellationToken).GetRoot(TestContext.Current.CancellationToken).DescendantTokens().Where(t => t.Span.Length > 0).ToList();
-        var step = program == 0 ? 1 : tokens.Count / 60;
+        var step = program == 0 ? 1 : tokens.Count / QuickRun.Shorten(60);
         for (var i = 0; i < tokens.Count; i += step)
         {
             var (_, output) = GeneratorRun.Run(GeneratorRun.Compile(source.Remove(tokens[i].SpanStart, tokens[i].Span.Length)));
@@ -95,7 +95,7 @@ public sealed class RobustnessTests
         var (files, _) = GeneratorRun.Run(GeneratorRun.Compile(
             Sources.Counter,
             "namespace Shop; [Scuttlegen.GossipAction] partial record Incremented; [Scuttlegen.GossipStore(typeof(Counter))] partial class CounterStore;"));
-        Assert.Equal(5, files.Count);
+        Assert.Equal(6, files.Count);
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class RobustnessTests
     {
         var files = await GeneratorRun.Generate(GeneratorRun.Compile(
             "namespace Shop; public sealed partial record Incremented { internal int Twice => By * 2; } public sealed partial class CounterStore { internal int Extra { get; set; } }", Sources.Counter));
-        Assert.Equal(5, files.Count);
+        Assert.Equal(6, files.Count);
     }
 
     [Fact]
@@ -242,7 +242,7 @@ public sealed class RobustnessTests
     [Fact]
     public void Mistake15_generated_code_asks_nothing_of_other_generators()
     {
-        string[] own = ["GeneratedCode", "EditorBrowsable", "Obsolete", "NotNullWhen"];
+        string[] own = ["GeneratedCode", "EditorBrowsable", "Obsolete", "NotNullWhen", "MethodImpl"];
         foreach (var source in new[] { Sources.Counter, Sources.Composed, Sources.EveryMember, Sources.Local, Sources.CrdtStates })
         {
             var (files, output) = GeneratorRun.Run(GeneratorRun.Compile(source));
@@ -296,7 +296,7 @@ public sealed class RobustnessTests
     {
         var references = GeneratorRun.Compile("").References.Where(r => r.Display?.Contains("DependencyInjection", StringComparison.Ordinal) != true);
         var (files, _) = GeneratorRun.Run(GeneratorRun.Compile([("Counter.cs", Sources.Counter)], references: references));
-        Assert.Equal(["Shop.CounterStore-Contract.GossipStore.g.cs", "Shop.CounterStore.GossipStore.g.cs", "Shop.CounterStore.State.GossipStore.g.cs", "Shop.Incremented.GossipAction.g.cs"], files.Keys);
+        Assert.Equal(["Shop.CounterStore-Contract.GossipStore.g.cs", "Shop.CounterStore.Dispatch.GossipStore.g.cs", "Shop.CounterStore.GossipStore.g.cs", "Shop.CounterStore.State.GossipStore.g.cs", "Shop.Incremented.GossipAction.g.cs"], files.Keys);
     }
 
     [Theory]

@@ -75,7 +75,7 @@ public sealed class ChangedLayoutTests
 
     [Fact]
     public Task An_action_in_a_group_is_recorded() =>
-        AssertAsync(Moved, new("int A, int B", "[new Ticked(), new Paid(1, 2)]"), new("int B, int A"));
+        AssertAsync(Moved, new("int A, int B", "new Ticked(), new Paid(1, 2)"), new("int B, int A"));
 
     [Fact]
     public Task A_kind_that_the_log_does_not_hold_may_change() =>

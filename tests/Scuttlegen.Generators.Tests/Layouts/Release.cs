@@ -11,7 +11,7 @@ namespace Scuttlegen.Generators.Tests.Layouts;
 
 /// <summary>One build of an application with the action <c>Paid</c>.</summary>
 /// <param name="Members">The parameters of the action.</param>
-/// <param name="Writes">The arguments of <c>Dispatch</c>; <see langword="null"/> if the build only opens its store.</param>
+/// <param name="Writes">The actions of one update; <see langword="null"/> if the build only opens its store.</param>
 /// <param name="Types">Further declarations.</param>
 internal sealed record Release(string Members, string? Writes = null, string Types = "")
 {
@@ -36,10 +36,11 @@ internal sealed record Release(string Members, string? Writes = null, string Typ
             [Reducer] public static Ledger Pay(Ledger state, Paid action) => state;
             [Reducer] public static Ledger Tick(Ledger state, Ticked action) => state;
 
-            public static async Task<StoreHealth> Run(Func<StoreOptions, StoreOptions> configure)
+            public static async Task<StoreHealth> Run(
+                Func<StoreOptions, StoreOptions> configure, Action<IGossipStore, IGossipAction[]> write)
             {
                 await using var store = await OpenAsync(configure);
-                {{(Writes is null ? "" : $"store.Dispatch({Writes});")}}
+                {{(Writes is null ? "" : $"write(store, [{Writes}]);")}}
                 return store.Health;
             }
         }
@@ -50,7 +51,8 @@ internal sealed record Release(string Members, string? Writes = null, string Typ
     {
         var configure = (StoreOptions options) =>
             options with { StorageFactory = _ => storage, LoggerFactory = log ?? NullLoggerFactory.Instance };
-        return (Task<StoreHealth>)Built.GetOrAdd(this, static release => release.Build()).Invoke(null, [configure])!;
+        var run = Built.GetOrAdd(this, static release => release.Build());
+        return (Task<StoreHealth>)run.Invoke(null, [configure, UncheckedWrites.Writer])!;
     }
 
     private MethodInfo Build()

@@ -84,14 +84,10 @@ internal sealed class GameProject
 
     /// <param name="right">A text that occurs in exactly one file.</param>
     /// <param name="wrong">The text that replaces it.</param>
-    /// <param name="hasGenericDispatch">Whether the game has that option.</param>
-    public GameProject(string right, string wrong, bool hasGenericDispatch = false)
+    public GameProject(string right, string wrong)
     {
         EditedFile = Files.Single(file => file.Value.Contains(right, StringComparison.Ordinal)).Key;
-        var arguments = hasGenericDispatch ? "typeof(Game), GenericDispatch = true" : "typeof(Game)";
-        var input = GeneratorRun.Compile(Files.Select(file => (
-            file.Key,
-            file.Value.Replace(right, wrong, StringComparison.Ordinal).Replace("typeof(Game)", arguments, StringComparison.Ordinal))));
+        var input = GeneratorRun.Compile(Files.Select(file => (file.Key, file.Value.Replace(right, wrong, StringComparison.Ordinal))));
         var isProgram = input.SyntaxTrees.Any(static tree => tree.GetCompilationUnitRoot().Members.Any(SyntaxKind.GlobalStatement));
         input = input.WithOptions(input.Options
             .WithGeneralDiagnosticOption(ReportDiagnostic.Default)
@@ -103,10 +99,11 @@ internal sealed class GameProject
 
     public string EditedFile { get; }
 
+    /// <summary>The errors that stop the generator. A state without a canonical form does not.</summary>
     public async Task<List<Diagnostic>> FindErrorsAsync()
     {
         var found = await _output.WithAnalyzers([new GossipAnalyzer()]).GetAllDiagnosticsAsync(TestContext.Current.CancellationToken);
-        return [.. found.Where(static diagnostic => diagnostic.Severity == DiagnosticSeverity.Error)];
+        return [.. found.Where(static diagnostic => diagnostic is { Severity: DiagnosticSeverity.Error, Id: not "SCUT4001" })];
     }
 
     /// <summary>Builds without analyzers, and opens both stores, or only the game.</summary>

@@ -99,8 +99,8 @@ public sealed class OutlineTests
     [MemberData(nameof(Omitting))]
     public async Task Only_the_store_that_lacks_a_method_does_not_open_and_names_the_only_error(string right, string wrong)
     {
-        var error = Assert.Single(await new GameProject(right, wrong).FindErrorsAsync());
-        var project = new GameProject(right, wrong, hasGenericDispatch: true);
+        var project = new GameProject(right, wrong);
+        var error = Assert.Single(await project.FindErrorsAsync());
 
         var thrown = await Assert.ThrowsAsync<NotSupportedException>(() => project.RunAsync(static options => options));
 

@@ -20,7 +20,7 @@ public sealed class FirstMistakeTests : IDisposable
             [Reducer] public static Board Clear(Board board, Cleared action) => Board.Initial;
         }
 
-        [GossipStore(typeof(int))] public sealed partial class Plain;
+        [GossipStore(typeof(int), OrdersByClock = false)] public sealed partial class Plain;
         [GossipStore(typeof(int), HasAuthority = true)] public sealed partial class Decided;
         [GossipStore(typeof(Board))] public sealed partial class Boards;
 

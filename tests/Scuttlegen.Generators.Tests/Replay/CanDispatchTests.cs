@@ -1,4 +1,5 @@
 using Scuttlegen.Generators.Tests.Fixtures;
+using Scuttlegen.Tests;
 
 namespace Scuttlegen.Generators.Tests.Replay;
 
@@ -22,7 +23,8 @@ public sealed class CanDispatchTests
     [Fact]
     public async Task It_logs_nothing_and_changes_nothing()
     {
-        await using var store = await HouseStore.OpenAsync(cancellationToken: Cancel);
+        await using var store = await HouseStore.OpenAsync(
+            o => o with { TimeProvider = new RunningClock { Date = DateTimeOffset.UnixEpoch } }, Cancel);
         store.Dispatch(new DoorOpened());
         var state = store.State;
         Assert.True(store.CanDispatch(new Entered("Ann")));

@@ -36,7 +36,7 @@ public sealed class GroupTests
         await using var store = await BankStore.OpenAsync(cancellationToken: Cancel);
         store.Dispatch(new Deposited("Ann", 10));
         Assert.False(store.CanDispatch([new Deposited("Bob", 20), new Withdrawn("Ann", 20)], out var obstacle));
-        store.Dispatch(new Deposited("Bob", 20), new Withdrawn("Ann", 20));
+        store.DispatchUnchecked(new Deposited("Bob", 20), new Withdrawn("Ann", 20));
         Assert.Equal((10, 0), (store.State["Ann"], store.State["Bob"]));
         var (update, cause) = Assert.Single(store.History.Unapplied());
         Assert.Equal(2UL, update.Sequence);
@@ -110,7 +110,8 @@ public sealed class GroupTests
     [Fact]
     public async Task Each_has_draws_and_dots_of_its_own_but_all_have_one_stamp()
     {
-        await using var store = await BankStore.OpenAsync(cancellationToken: Cancel);
+        await using var store = await BankStore.OpenAsync(
+            o => o with { TimeProvider = new RunningClock { Date = DateTimeOffset.UnixEpoch } }, Cancel);
         var alone = store.Dispatch(new Receipted("a"));
         var stamp = store.Dispatch(new Receipted("b"), new Receipted("c"), new Receipted("d"));
         var next = store.Dispatch(new Receipted("e"));
@@ -155,7 +156,8 @@ public sealed class GroupTests
     public async Task Actions_of_other_stores_are_refused_with_their_names()
     {
         await using var store = await BankStore.OpenAsync(cancellationToken: Cancel);
-        var refused = Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Deposited("Ann", 1), new DoorOpened()));
+        IGossipAction foreign = new DoorOpened();
+        var refused = Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Deposited("Ann", 1), foreign));
         Assert.Equal("DoorOpened", refused.Kind);
         Assert.StartsWith(
             "'DoorOpened' is not an action of the store 'BankStore'. Its actions are: Deposited, Receipted, ",
@@ -214,7 +216,7 @@ public sealed class GroupTests
         await using var store = await BallotStore.OpenAsync(cancellationToken: Cancel);
         var refused = Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Balloted("a", 1), new Balloted("a", 1)));
         Assert.Equal("Balloted", refused.Kind);
-        Assert.Contains("'BallotRules.IsNext' refuses it", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("'BallotRules.IsNext' refuses the update", refused.Message, StringComparison.Ordinal);
         Assert.Empty(store.History);
         store.Dispatch(new Balloted("a", 1), new Balloted("b", 2));
         Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Balloted("c", 1)));

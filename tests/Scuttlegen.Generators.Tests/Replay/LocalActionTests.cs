@@ -84,15 +84,19 @@ public sealed class LocalActionTests
     [Fact]
     public async Task Each_whose_reducer_throws_is_told_of()
     {
-        // A store without an authority would refuse the actions.
         await using var store = await ConfirmedChatStore.OpenAsync(cancellationToken: Cancel);
         var told = new System.Collections.Concurrent.ConcurrentQueue<Stamp>();
         using var subscription = store.SubscribeToEvents(happened =>
         {
             if (happened is ReducerThrew threw) told.Enqueue(threw.Stamp);
         });
-        var first = store.Dispatch(new Typed(_ => throw new InvalidOperationException("one")));
-        var second = store.Dispatch(new Typed(_ => throw new InvalidOperationException("two")));
+        var action = new Typed(_ => throw new InvalidOperationException("one"));
+        Assert.Throws<ActionRefusedException>(() => store.Dispatch(action));
+
+        // As if they threw only in a replay.
+        var kind = store.Driver.Table.Kinds.Length + store.Driver.Table.LocalKinds.IndexOf(typeof(Typed).FullName!);
+        var first = store.Driver.Write(kind, action, mustTakeEffect: false).Stamp;
+        var second = store.Driver.Write(kind, action, mustTakeEffect: false).Stamp;
         await store.DisposeAsync();
         Assert.Equal([first, second], told);
     }

@@ -65,7 +65,7 @@ public sealed class OwnRefusalTests
         // At equal logical times either peer may come first: the door is open when the guest enters all the same.
         guest.Dispatch(new DoorClosed());
         guest.Dispatch(new DoorClosed());
-        var stamp = await guest.DispatchAsync(new Entered("Ann"), Cancel);
+        var stamp = await guest.DispatchUncheckedAsync(new Entered("Ann"), Cancel);
         for (var i = 0; i < 3; i++) await host.DispatchAsync(new DoorOpened(), Cancel);
         await Eventually.Holds(() => told.Count == 1);
         connection.Reconnect();

@@ -134,7 +134,7 @@ public sealed class SignerTests
 
     [Fact]
     public void An_action_signed_later_cannot_be_dispatched_at_once() =>
-        Assert.DoesNotContain(typeof(BallotStore).GetMethods(), method => method.Name == "Dispatch" && method.ToString()!.Contains(nameof(Notarized), StringComparison.Ordinal));
+        Assert.DoesNotContain(typeof(BallotStore.IDispatchesGossiped<Notarized>), typeof(BallotStore).GetInterfaces());
 
     /// <summary>Signs when the test says so.</summary>
     private sealed class Notary

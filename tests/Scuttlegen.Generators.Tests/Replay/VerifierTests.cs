@@ -18,7 +18,7 @@ public sealed class VerifierTests
         store.Dispatch(new Balloted("a", 1));
         var refused = Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Balloted("b", 3)));
         Assert.Equal("Balloted", refused.Kind);
-        Assert.Contains("'BallotRules.IsNext' refuses it", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("'BallotRules.IsNext' refuses the update", refused.Message, StringComparison.Ordinal);
         Assert.IsType<ArgumentException>(Assert.Throws<ActionRefusedException>(() => store.Dispatch(new Balloted("b", -1))).InnerException);
         store.Dispatch(new Balloted("b", 2));
         Assert.Equal(["a1", "b2"], store.State.Choices);

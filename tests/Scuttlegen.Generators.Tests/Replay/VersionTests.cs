@@ -36,7 +36,7 @@ public sealed class VersionTests
         store.Dispatch(new Tasks2.Moved(" tea", "Done"));
         Assert.False(store.CanDispatch(new Tasks2.Moved(" tea", "Doing"), out var cause));
         Assert.Equal("TaskStore.IsOpen", cause.DecidedBy);
-        store.Dispatch(new Tasks2.Moved(" tea", "Doing"));
+        store.DispatchUnchecked(new Tasks2.Moved(" tea", "Doing"));
         store.Dispatch(new Tasks2.Added(" milk "));
         Assert.Equal(" tea: Done, milk: To do", store.State.Columns);
         Assert.Equal([1, 1, 2], store.State.Versions);
@@ -79,7 +79,7 @@ public sealed class VersionTests
 
         // The new rule binds only what the new version writes, and the old version does not know it.
         store.Dispatch(new Tasks2.Moved("tea", "Done"));
-        store.Dispatch(new Tasks2.Moved("tea", "To do"));
+        store.DispatchUnchecked(new Tasks2.Moved("tea", "To do"));
         Assert.Equal("tea: Done", store.State.Columns);
         await Eventually.Holds(() => old.State.Columns == "tea: To do");
     }
@@ -153,7 +153,7 @@ public sealed class VersionTests
     public async Task Only_owners_raise_the_minimum_version()
     {
         await using var store = await OpenNew(new InMemoryFeedStorage(AccessNet.Id(2)));
-        store.Dispatch(new MinimumVersionRaised(2));
+        store.DispatchUnchecked(new MinimumVersionRaised(2));
         Assert.Equal(1, store.State.Access.MinimumVersion);
     }
 

@@ -326,7 +326,7 @@ public sealed partial class DiagnosticTests
     [InlineData("public int [|SCUT0020:Dispatch|] => 1;")]
     [InlineData("public sealed class [|SCUT0020:OpenAsync|];")]
     [InlineData("public void Dispatch(A action, int times) { for (var i = 0; i < times; i++) Dispatch(action); }")]
-    [InlineData("public void Dispatch<T>(T action) { }")]
+    [InlineData("public void [|SCUT0020:Dispatch|]<T>(T action) { }")]
     [InlineData("public void Dispatch(string action) { }")]
     [InlineData("public sealed class GossipTable; public sealed class GossipState;")]
     public Task SCUT0020(string member) => Finds(

@@ -6,7 +6,17 @@
 
 namespace Shop;
 
-partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global::Scuttlegen.Runtime.ITableSource<global::Shop.Notes>
+partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global::Scuttlegen.Runtime.ITableSource<global::Shop.Notes>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Shop.Knocked>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Shop.Noted>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Shop.Wiped>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Scuttlegen.People.DeviceAdded>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Scuttlegen.People.DeviceRemoved>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Scuttlegen.AccessGranted>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Scuttlegen.People.PersonSet>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Scuttlegen.AccessRevoked>,
+    global::Shop.NotesStore.IDispatchesGossiped<global::Scuttlegen.OwnershipTransferred>,
+    global::Shop.NotesStore.IDispatchesLocal<global::Shop.Turned>
 {
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     private NotesStore(global::Scuttlegen.Runtime.OpenStore<global::Shop.Notes> open)
@@ -30,361 +40,168 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     static global::Scuttlegen.Runtime.ReplayTable<global::Shop.Notes> global::Scuttlegen.Runtime.ITableSource<global::Shop.Notes>.CreateTable() => new GossipTable();
 
-    /// <summary>Applies <see cref="global::Shop.Knocked"/> to the state at once. It is stored and sent to other peers in the background.</summary>
+    /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public interface IDispatchesGossiped<in TAction> { }
+
+    /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public interface IDispatchesLocal<in TAction> { }
+
+    /// <summary>Applies an action to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Knocked action) =>
-        DispatchCore(0, action);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore(GossipCalls.KindOf<TAction>(), action);
 
-    /// <summary>Whether <see cref="global::Shop.Knocked"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Knocked action) =>
-        CanDispatchCore(0, action, out _);
+    private bool CanDispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Knocked"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Knocked action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(0, action, out cause);
-
-    /// <summary>Applies <see cref="global::Shop.Knocked"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Knocked action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(0, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Shop.Knocked"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Knocked> prepare) =>
-        DispatchCore<global::Shop.Knocked>(0, prepare);
-
-    /// <summary>Makes <see cref="global::Shop.Knocked"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Shop.Knocked> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Shop.Knocked>(0, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Shop.Noted"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Noted action) =>
-        DispatchCore(1, action);
-
-    /// <summary>Whether <see cref="global::Shop.Noted"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Noted action) =>
-        CanDispatchCore(1, action, out _);
-
-    /// <summary>Whether <see cref="global::Shop.Noted"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Noted action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(1, action, out cause);
+    private bool CanDispatch<TAction>(TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out cause);
 
-    /// <summary>Applies <see cref="global::Shop.Noted"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
+    /// <summary>Applies an action to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Noted action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(1, action, cancellationToken);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync(GossipCalls.KindOf<TAction>(), action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Noted"/> from the current state, and dispatches it before any other update is applied.</summary>
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Noted> prepare) =>
-        DispatchCore<global::Shop.Noted>(1, prepare);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(global::System.Func<global::Shop.Notes, TAction> prepare)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore<TAction>(GossipCalls.KindOf<TAction>(), prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Noted"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Shop.Noted> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Shop.Noted>(1, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Shop.Wiped"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Wiped action) =>
-        DispatchCore(2, action);
-
-    /// <summary>Whether <see cref="global::Shop.Wiped"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Wiped action) =>
-        CanDispatchCore(2, action, out _);
-
-    /// <summary>Whether <see cref="global::Shop.Wiped"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Wiped action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(2, action, out cause);
-
-    /// <summary>Applies <see cref="global::Shop.Wiped"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Wiped action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(2, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Shop.Wiped"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Wiped> prepare) =>
-        DispatchCore<global::Shop.Wiped>(2, prepare);
-
-    /// <summary>Makes <see cref="global::Shop.Wiped"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Shop.Wiped> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Shop.Wiped>(2, prepare, cancellationToken);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(global::System.Func<global::Shop.Notes, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync<TAction>(GossipCalls.KindOf<TAction>(), prepare, cancellationToken);
 
-    /// <summary>Applies <see cref="global::Scuttlegen.People.DeviceAdded"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.People.DeviceAdded action) =>
-        DispatchCore(3, action);
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions) =>
+        base.Dispatch(actions);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceAdded"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Scuttlegen.People.DeviceAdded action) =>
-        CanDispatchCore(3, action, out _);
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new bool CanDispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+        base.CanDispatch(actions, out cause);
 
-    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceAdded"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Scuttlegen.People.DeviceAdded action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(3, action, out cause);
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(actions, cancellationToken);
 
-    /// <summary>Applies <see cref="global::Scuttlegen.People.DeviceAdded"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.People.DeviceAdded action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(3, action, cancellationToken);
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare) =>
+        base.Dispatch(prepare);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceAdded"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.DeviceAdded> prepare) =>
-        DispatchCore<global::Scuttlegen.People.DeviceAdded>(3, prepare);
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(prepare, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceAdded"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.DeviceAdded> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Scuttlegen.People.DeviceAdded>(3, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.People.DeviceRemoved"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.People.DeviceRemoved action) =>
-        DispatchCore(4, action);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceRemoved"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Scuttlegen.People.DeviceRemoved action) =>
-        CanDispatchCore(4, action, out _);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.People.DeviceRemoved"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Scuttlegen.People.DeviceRemoved action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(4, action, out cause);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.People.DeviceRemoved"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.People.DeviceRemoved action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(4, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceRemoved"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.DeviceRemoved> prepare) =>
-        DispatchCore<global::Scuttlegen.People.DeviceRemoved>(4, prepare);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.People.DeviceRemoved"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.DeviceRemoved> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Scuttlegen.People.DeviceRemoved>(4, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.AccessGranted"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.AccessGranted action) =>
-        DispatchCore(5, action);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.AccessGranted"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Scuttlegen.AccessGranted action) =>
-        CanDispatchCore(5, action, out _);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.AccessGranted"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Scuttlegen.AccessGranted action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(5, action, out cause);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.AccessGranted"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.AccessGranted action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(5, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.AccessGranted"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.AccessGranted> prepare) =>
-        DispatchCore<global::Scuttlegen.AccessGranted>(5, prepare);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.AccessGranted"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.AccessGranted> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Scuttlegen.AccessGranted>(5, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.People.PersonSet"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.People.PersonSet action) =>
-        DispatchCore(6, action);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.People.PersonSet"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Scuttlegen.People.PersonSet action) =>
-        CanDispatchCore(6, action, out _);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.People.PersonSet"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Scuttlegen.People.PersonSet action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(6, action, out cause);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.People.PersonSet"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.People.PersonSet action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(6, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.People.PersonSet"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.PersonSet> prepare) =>
-        DispatchCore<global::Scuttlegen.People.PersonSet>(6, prepare);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.People.PersonSet"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.People.PersonSet> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Scuttlegen.People.PersonSet>(6, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.AccessRevoked"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.AccessRevoked action) =>
-        DispatchCore(7, action);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.AccessRevoked"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Scuttlegen.AccessRevoked action) =>
-        CanDispatchCore(7, action, out _);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.AccessRevoked"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Scuttlegen.AccessRevoked action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(7, action, out cause);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.AccessRevoked"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.AccessRevoked action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(7, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.AccessRevoked"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.AccessRevoked> prepare) =>
-        DispatchCore<global::Scuttlegen.AccessRevoked>(7, prepare);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.AccessRevoked"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.AccessRevoked> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Scuttlegen.AccessRevoked>(7, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.OwnershipTransferred"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Scuttlegen.OwnershipTransferred action) =>
-        DispatchCore(8, action);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.OwnershipTransferred"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Scuttlegen.OwnershipTransferred action) =>
-        CanDispatchCore(8, action, out _);
-
-    /// <summary>Whether <see cref="global::Scuttlegen.OwnershipTransferred"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Scuttlegen.OwnershipTransferred action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(8, action, out cause);
-
-    /// <summary>Applies <see cref="global::Scuttlegen.OwnershipTransferred"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Scuttlegen.OwnershipTransferred action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(8, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.OwnershipTransferred"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Scuttlegen.OwnershipTransferred> prepare) =>
-        DispatchCore<global::Scuttlegen.OwnershipTransferred>(8, prepare);
-
-    /// <summary>Makes <see cref="global::Scuttlegen.OwnershipTransferred"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Notes, global::Scuttlegen.OwnershipTransferred> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Scuttlegen.OwnershipTransferred>(8, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Shop.Turned"/> on this peer only. It is neither sent nor stored.</summary>
+    /// <summary>Applies an action on this peer only. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp of the action. Only this peer knows it.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Turned action) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused.</exception>
+    private global::Scuttlegen.Stamp Dispatch(global::Shop.Turned action) =>
         DispatchCore(9, action);
 
-    /// <summary>Whether <see cref="global::Shop.Turned"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Applies an action on this peer only, unless it is refused. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Turned action) =>
+    /// <returns>Why it is refused; <see langword="null"/> if it has taken effect.</returns>
+    private global::Scuttlegen.UnappliedCause? TryDispatch(global::Shop.Turned action) =>
+        TryDispatchCore(9, action);
+
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <param name="action">The action.</param>
+    private bool CanDispatch(global::Shop.Turned action) =>
         CanDispatchCore(9, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Turned"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Turned action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+    private bool CanDispatch(global::Shop.Turned action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(9, action, out cause);
 
-    /// <summary>Makes <see cref="global::Shop.Turned"/> from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
+    /// <summary>Makes an action from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp of the action. Only this peer knows it.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Turned> prepare) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused.</exception>
+    private global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Notes, global::Shop.Turned> prepare) =>
         DispatchCore<global::Shop.Turned>(9, prepare);
+
+    [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    internal static class GossipCalls
+    {
+        private static readonly global::System.Type?[] Types = [typeof(global::Shop.Knocked), typeof(global::Shop.Noted), typeof(global::Shop.Wiped), typeof(global::Scuttlegen.People.DeviceAdded), typeof(global::Scuttlegen.People.DeviceRemoved), typeof(global::Scuttlegen.AccessGranted), typeof(global::Scuttlegen.People.PersonSet), typeof(global::Scuttlegen.AccessRevoked), typeof(global::Scuttlegen.OwnershipTransferred), typeof(global::Shop.Turned)];
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchGossiped<TAction>(global::Shop.NotesStore store, TAction action)
+            where TAction : notnull => store.DispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchGossiped<TAction>(global::Shop.NotesStore store, TAction action)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out _);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchGossiped<TAction>(global::Shop.NotesStore store, TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out cause);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.NotesStore store, TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchCoreAsync(Kind<TAction>.Index, action, cancellationToken);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchGossiped<TAction>(global::Shop.NotesStore store, global::System.Func<global::Shop.Notes, TAction> prepare)
+            where TAction : notnull => store.DispatchCore<TAction>(Kind<TAction>.Index, prepare);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.NotesStore store, global::System.Func<global::Shop.Notes, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchCoreAsync<TAction>(Kind<TAction>.Index, prepare, cancellationToken);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchLocal<TAction>(global::Shop.NotesStore store, TAction action)
+            where TAction : notnull => store.DispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.UnappliedCause? TryDispatchLocal<TAction>(global::Shop.NotesStore store, TAction action)
+            where TAction : notnull => store.TryDispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchLocal<TAction>(global::Shop.NotesStore store, TAction action)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out _);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchLocal<TAction>(global::Shop.NotesStore store, TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out cause);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchLocal<TAction>(global::Shop.NotesStore store, global::System.Func<global::Shop.Notes, TAction> prepare)
+            where TAction : notnull => store.DispatchCore<TAction>(Kind<TAction>.Index, prepare);
+
+        public static int KindOf<TAction>() => Kind<TAction>.Index >= 0
+            ? Kind<TAction>.Index
+            : throw new global::System.ArgumentException($"No reducer of this store takes '{typeof(TAction)}'.");
+
+        private static int IndexOf(global::System.Type? type) =>
+            type is null ? -1 : global::System.Array.IndexOf(Types, type) is >= 0 and var index ? index : IndexOf(type.BaseType);
+
+        private static class Kind<TAction>
+        {
+            public static readonly int Index = IndexOf(typeof(TAction));
+        }
+    }
 
     /// <summary>What the runtime knows of this store.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
@@ -399,6 +216,10 @@ partial class NotesStore : global::Scuttlegen.Store<global::Shop.Notes>, global:
         public override global::System.Collections.Immutable.ImmutableArray<string> LocalKinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Shop.Turned");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Knocked), typeof(global::Shop.Noted), typeof(global::Shop.Wiped), typeof(global::Scuttlegen.People.DeviceAdded), typeof(global::Scuttlegen.People.DeviceRemoved), typeof(global::Scuttlegen.AccessGranted), typeof(global::Scuttlegen.People.PersonSet), typeof(global::Scuttlegen.AccessRevoked), typeof(global::Scuttlegen.OwnershipTransferred));
+
+        public override bool OrdersByClock => true;
+
+        public override bool HasDefaultOrder => true;
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Knocked).Module.ModuleVersionId,

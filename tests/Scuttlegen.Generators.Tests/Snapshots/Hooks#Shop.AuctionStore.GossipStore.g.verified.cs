@@ -6,7 +6,11 @@
 
 namespace Shop;
 
-partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, global::Scuttlegen.Runtime.ITableSource<global::Shop.Auction>
+partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, global::Scuttlegen.Runtime.ITableSource<global::Shop.Auction>,
+    global::Shop.AuctionStore.IDispatchesGossiped<global::Shop.Bid>,
+    global::Shop.AuctionStore.IDispatchesSigned<global::Shop.Closed>,
+    global::Shop.AuctionStore.IDispatchesGossiped<global::Shop.Opened>,
+    global::Shop.AuctionStore.IDispatchesLocal<global::Shop.Watched>
 {
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     private AuctionStore(global::Scuttlegen.Runtime.OpenStore<global::Shop.Auction> open)
@@ -30,110 +34,185 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     static global::Scuttlegen.Runtime.ReplayTable<global::Shop.Auction> global::Scuttlegen.Runtime.ITableSource<global::Shop.Auction>.CreateTable() => new GossipTable();
 
-    /// <summary>Applies <see cref="global::Shop.Bid"/> to the state at once. It is stored and sent to other peers in the background.</summary>
+    /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public interface IDispatchesGossiped<in TAction> { }
+
+    /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public interface IDispatchesLocal<in TAction> { }
+
+    /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public interface IDispatchesSigned<in TAction> { }
+
+    /// <summary>Applies an action to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Bid action) =>
-        DispatchCore(0, action);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore(GossipCalls.KindOf<TAction>(), action);
 
-    /// <summary>Whether <see cref="global::Shop.Bid"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Bid action) =>
-        CanDispatchCore(0, action, out _);
+    private bool CanDispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Bid"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Bid action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(0, action, out cause);
+    private bool CanDispatch<TAction>(TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out cause);
 
-    /// <summary>Applies <see cref="global::Shop.Bid"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
+    /// <summary>Applies an action to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Bid action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(0, action, cancellationToken);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync(GossipCalls.KindOf<TAction>(), action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Bid"/> from the current state, and dispatches it before any other update is applied.</summary>
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Auction, global::Shop.Bid> prepare) =>
-        DispatchCore<global::Shop.Bid>(0, prepare);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(global::System.Func<global::Shop.Auction, TAction> prepare)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore<TAction>(GossipCalls.KindOf<TAction>(), prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Bid"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Auction, global::Shop.Bid> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Shop.Bid>(0, prepare, cancellationToken);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(global::System.Func<global::Shop.Auction, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync<TAction>(GossipCalls.KindOf<TAction>(), prepare, cancellationToken);
 
-    /// <summary>Signs <see cref="global::Shop.Closed"/> with <c>Rules.Seal</c>, and dispatches it. Completes when it is stored, before any other peer can see it.</summary>
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions) =>
+        base.Dispatch(actions);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new bool CanDispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+        base.CanDispatch(actions, out cause);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(actions, cancellationToken);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Auction, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare) =>
+        base.Dispatch(prepare);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Auction, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(prepare, cancellationToken);
+
+    /// <summary>Signs an action with its signer, and dispatches it. Completes when it is stored, before any other peer can see it.</summary>
     /// <remarks>Actions that are signed asynchronously are applied in the order of the calls, whichever is signed first.</remarks>
     /// <param name="action">The action.</param>
     /// <param name="cancellationToken">Cancels the signing or the wait. An action that was applied may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Closed action, global::System.Threading.CancellationToken cancellationToken = default) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Closed action, global::System.Threading.CancellationToken cancellationToken = default) =>
         DispatchSignedCoreAsync(1, action, cancellationToken);
 
-    /// <summary>Applies <see cref="global::Shop.Opened"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Opened action) =>
-        DispatchCore(2, action);
-
-    /// <summary>Whether <see cref="global::Shop.Opened"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Opened action) =>
-        CanDispatchCore(2, action, out _);
-
-    /// <summary>Whether <see cref="global::Shop.Opened"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Opened action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(2, action, out cause);
-
-    /// <summary>Applies <see cref="global::Shop.Opened"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Opened action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(2, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Shop.Opened"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Auction, global::Shop.Opened> prepare) =>
-        DispatchCore<global::Shop.Opened>(2, prepare);
-
-    /// <summary>Makes <see cref="global::Shop.Opened"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Auction, global::Shop.Opened> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Shop.Opened>(2, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Shop.Watched"/> on this peer only. It is neither sent nor stored.</summary>
+    /// <summary>Applies an action on this peer only. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp of the action. Only this peer knows it.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Watched action) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused.</exception>
+    private global::Scuttlegen.Stamp Dispatch(global::Shop.Watched action) =>
         DispatchCore(3, action);
 
-    /// <summary>Whether <see cref="global::Shop.Watched"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Applies an action on this peer only, unless it is refused. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Watched action) =>
+    /// <returns>Why it is refused; <see langword="null"/> if it has taken effect.</returns>
+    private global::Scuttlegen.UnappliedCause? TryDispatch(global::Shop.Watched action) =>
+        TryDispatchCore(3, action);
+
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <param name="action">The action.</param>
+    private bool CanDispatch(global::Shop.Watched action) =>
         CanDispatchCore(3, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Watched"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Watched action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+    private bool CanDispatch(global::Shop.Watched action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(3, action, out cause);
 
-    /// <summary>Makes <see cref="global::Shop.Watched"/> from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
+    /// <summary>Makes an action from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp of the action. Only this peer knows it.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Auction, global::Shop.Watched> prepare) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused.</exception>
+    private global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Auction, global::Shop.Watched> prepare) =>
         DispatchCore<global::Shop.Watched>(3, prepare);
+
+    [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    internal static class GossipCalls
+    {
+        private static readonly global::System.Type?[] Types = [typeof(global::Shop.Bid), typeof(global::Shop.Closed), typeof(global::Shop.Opened), typeof(global::Shop.Watched)];
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchGossiped<TAction>(global::Shop.AuctionStore store, TAction action)
+            where TAction : notnull => store.DispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchGossiped<TAction>(global::Shop.AuctionStore store, TAction action)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out _);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchGossiped<TAction>(global::Shop.AuctionStore store, TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out cause);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.AuctionStore store, TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchCoreAsync(Kind<TAction>.Index, action, cancellationToken);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchGossiped<TAction>(global::Shop.AuctionStore store, global::System.Func<global::Shop.Auction, TAction> prepare)
+            where TAction : notnull => store.DispatchCore<TAction>(Kind<TAction>.Index, prepare);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.AuctionStore store, global::System.Func<global::Shop.Auction, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchCoreAsync<TAction>(Kind<TAction>.Index, prepare, cancellationToken);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchLocal<TAction>(global::Shop.AuctionStore store, TAction action)
+            where TAction : notnull => store.DispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.UnappliedCause? TryDispatchLocal<TAction>(global::Shop.AuctionStore store, TAction action)
+            where TAction : notnull => store.TryDispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchLocal<TAction>(global::Shop.AuctionStore store, TAction action)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out _);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchLocal<TAction>(global::Shop.AuctionStore store, TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out cause);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchLocal<TAction>(global::Shop.AuctionStore store, global::System.Func<global::Shop.Auction, TAction> prepare)
+            where TAction : notnull => store.DispatchCore<TAction>(Kind<TAction>.Index, prepare);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncSigned<TAction>(global::Shop.AuctionStore store, TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchSignedCoreAsync(Kind<TAction>.Index, action, cancellationToken);
+
+        public static int KindOf<TAction>() => Kind<TAction>.Index >= 0
+            ? Kind<TAction>.Index
+            : throw new global::System.ArgumentException($"No reducer of this store takes '{typeof(TAction)}'.");
+
+        private static int IndexOf(global::System.Type? type) =>
+            type is null ? -1 : global::System.Array.IndexOf(Types, type) is >= 0 and var index ? index : IndexOf(type.BaseType);
+
+        private static class Kind<TAction>
+        {
+            public static readonly int Index = IndexOf(typeof(TAction));
+        }
+    }
 
     /// <summary>What the runtime knows of this store.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
@@ -148,6 +227,10 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
         public override global::System.Collections.Immutable.ImmutableArray<string> LocalKinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Shop.Watched");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Bid), typeof(global::Shop.Closed), typeof(global::Shop.Opened));
+
+        public override bool OrdersByClock => true;
+
+        public override bool HasDefaultOrder => true;
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Auction).Module.ModuleVersionId);
@@ -294,9 +377,9 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
                         {
                             if ((slices & 0x9UL) == 0) break;
                             var action = global::System.Runtime.CompilerServices.Unsafe.As<global::Shop.Bid>(entry.Action!);
+                            if (!global::Shop.Rules.IsOpen(current, action)) break;
                             context.Enter(in entry, "guard Shop.Rules.IsHigher(Bid)Highest");
                             if (!global::Shop.Rules.IsHigher(current.Highest, action, context)) break;
-                            if (!global::Shop.Rules.IsOpen(current, action)) break;
                             var highest = current.Highest;
                             if ((slices & 0x1UL) != 0)
                             {
@@ -364,9 +447,9 @@ partial class AuctionStore : global::Scuttlegen.Store<global::Shop.Auction>, glo
                 case 0: // "Bid"
                 {
                     var action = global::System.Runtime.CompilerServices.Unsafe.As<global::Shop.Bid>(entry.Action!);
+                    if (!global::Shop.Rules.IsOpen(current, action)) return "Rules.IsOpen";
                     context.Enter(in entry, "guard Shop.Rules.IsHigher(Bid)Highest");
                     if (!global::Shop.Rules.IsHigher(current.Highest, action, context)) return "Rules.IsHigher";
-                    if (!global::Shop.Rules.IsOpen(current, action)) return "Rules.IsOpen";
                     return null;
                 }
 

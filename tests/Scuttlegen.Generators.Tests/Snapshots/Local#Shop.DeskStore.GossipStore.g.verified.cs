@@ -6,7 +6,11 @@
 
 namespace Shop;
 
-partial class DeskStore : global::Scuttlegen.Store<global::Shop.Desk>, global::Scuttlegen.Runtime.ITableSource<global::Shop.Desk>
+partial class DeskStore : global::Scuttlegen.Store<global::Shop.Desk>, global::Scuttlegen.Runtime.ITableSource<global::Shop.Desk>,
+    global::Shop.DeskStore.IDispatchesGossiped<global::Shop.Cleared>,
+    global::Shop.DeskStore.IDispatchesGossiped<global::Shop.Said>,
+    global::Shop.DeskStore.IDispatchesLocal<global::Shop.Marked>,
+    global::Shop.DeskStore.IDispatchesLocal<global::Shop.Typed>
 {
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     private DeskStore(global::Scuttlegen.Runtime.OpenStore<global::Shop.Desk> open)
@@ -30,125 +34,199 @@ partial class DeskStore : global::Scuttlegen.Store<global::Shop.Desk>, global::S
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     static global::Scuttlegen.Runtime.ReplayTable<global::Shop.Desk> global::Scuttlegen.Runtime.ITableSource<global::Shop.Desk>.CreateTable() => new GossipTable();
 
-    /// <summary>Applies <see cref="global::Shop.Cleared"/> to the state at once. It is stored and sent to other peers in the background.</summary>
+    /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public interface IDispatchesGossiped<in TAction> { }
+
+    /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public interface IDispatchesLocal<in TAction> { }
+
+    /// <summary>Applies an action to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Cleared action) =>
-        DispatchCore(0, action);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore(GossipCalls.KindOf<TAction>(), action);
 
-    /// <summary>Whether <see cref="global::Shop.Cleared"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Cleared action) =>
-        CanDispatchCore(0, action, out _);
+    private bool CanDispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Cleared"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Cleared action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(0, action, out cause);
-
-    /// <summary>Applies <see cref="global::Shop.Cleared"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
-    /// <param name="action">The action.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Cleared action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(0, action, cancellationToken);
-
-    /// <summary>Makes <see cref="global::Shop.Cleared"/> from the current state, and dispatches it before any other update is applied.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Cleared> prepare) =>
-        DispatchCore<global::Shop.Cleared>(0, prepare);
-
-    /// <summary>Makes <see cref="global::Shop.Cleared"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
-    /// <param name="prepare">Makes the action from the current state.</param>
-    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Desk, global::Shop.Cleared> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Shop.Cleared>(0, prepare, cancellationToken);
-
-    /// <summary>Applies <see cref="global::Shop.Said"/> to the state at once. It is stored and sent to other peers in the background.</summary>
-    /// <param name="action">The action.</param>
-    /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Said action) =>
-        DispatchCore(1, action);
-
-    /// <summary>Whether <see cref="global::Shop.Said"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
-    /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Said action) =>
-        CanDispatchCore(1, action, out _);
-
-    /// <summary>Whether <see cref="global::Shop.Said"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Said action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(1, action, out cause);
+    private bool CanDispatch<TAction>(TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out cause);
 
-    /// <summary>Applies <see cref="global::Shop.Said"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
+    /// <summary>Applies an action to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Said action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(1, action, cancellationToken);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync(GossipCalls.KindOf<TAction>(), action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Said"/> from the current state, and dispatches it before any other update is applied.</summary>
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Said> prepare) =>
-        DispatchCore<global::Shop.Said>(1, prepare);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(global::System.Func<global::Shop.Desk, TAction> prepare)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore<TAction>(GossipCalls.KindOf<TAction>(), prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Said"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Desk, global::Shop.Said> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Shop.Said>(1, prepare, cancellationToken);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(global::System.Func<global::Shop.Desk, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync<TAction>(GossipCalls.KindOf<TAction>(), prepare, cancellationToken);
 
-    /// <summary>Applies <see cref="global::Shop.Marked"/> on this peer only. It is neither sent nor stored.</summary>
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions) =>
+        base.Dispatch(actions);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new bool CanDispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+        base.CanDispatch(actions, out cause);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(actions, cancellationToken);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare) =>
+        base.Dispatch(prepare);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Desk, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(prepare, cancellationToken);
+
+    /// <summary>Applies an action on this peer only. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp of the action. Only this peer knows it.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Marked action) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused.</exception>
+    private global::Scuttlegen.Stamp Dispatch(global::Shop.Marked action) =>
         DispatchCore(2, action);
 
-    /// <summary>Whether <see cref="global::Shop.Marked"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Applies an action on this peer only, unless it is refused. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Marked action) =>
+    /// <returns>Why it is refused; <see langword="null"/> if it has taken effect.</returns>
+    private global::Scuttlegen.UnappliedCause? TryDispatch(global::Shop.Marked action) =>
+        TryDispatchCore(2, action);
+
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <param name="action">The action.</param>
+    private bool CanDispatch(global::Shop.Marked action) =>
         CanDispatchCore(2, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Marked"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Marked action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+    private bool CanDispatch(global::Shop.Marked action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(2, action, out cause);
 
-    /// <summary>Makes <see cref="global::Shop.Marked"/> from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
+    /// <summary>Makes an action from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp of the action. Only this peer knows it.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Marked> prepare) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused.</exception>
+    private global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Marked> prepare) =>
         DispatchCore<global::Shop.Marked>(2, prepare);
 
-    /// <summary>Applies <see cref="global::Shop.Typed"/> on this peer only. It is neither sent nor stored.</summary>
+    /// <summary>Applies an action on this peer only. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp of the action. Only this peer knows it.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Typed action) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused.</exception>
+    private global::Scuttlegen.Stamp Dispatch(global::Shop.Typed action) =>
         DispatchCore(3, action);
 
-    /// <summary>Whether <see cref="global::Shop.Typed"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Applies an action on this peer only, unless it is refused. It is neither sent nor stored.</summary>
     /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Typed action) =>
+    /// <returns>Why it is refused; <see langword="null"/> if it has taken effect.</returns>
+    private global::Scuttlegen.UnappliedCause? TryDispatch(global::Shop.Typed action) =>
+        TryDispatchCore(3, action);
+
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <param name="action">The action.</param>
+    private bool CanDispatch(global::Shop.Typed action) =>
         CanDispatchCore(3, action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Typed"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Typed action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+    private bool CanDispatch(global::Shop.Typed action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
         CanDispatchCore(3, action, out cause);
 
-    /// <summary>Makes <see cref="global::Shop.Typed"/> from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
+    /// <summary>Makes an action from the current state, and applies it before any other update. It is neither sent nor stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp of the action. Only this peer knows it.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Typed> prepare) =>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused.</exception>
+    private global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Desk, global::Shop.Typed> prepare) =>
         DispatchCore<global::Shop.Typed>(3, prepare);
+
+    [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    internal static class GossipCalls
+    {
+        private static readonly global::System.Type?[] Types = [typeof(global::Shop.Cleared), typeof(global::Shop.Said), typeof(global::Shop.Marked), typeof(global::Shop.Typed)];
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchGossiped<TAction>(global::Shop.DeskStore store, TAction action)
+            where TAction : notnull => store.DispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchGossiped<TAction>(global::Shop.DeskStore store, TAction action)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out _);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchGossiped<TAction>(global::Shop.DeskStore store, TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out cause);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.DeskStore store, TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchCoreAsync(Kind<TAction>.Index, action, cancellationToken);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchGossiped<TAction>(global::Shop.DeskStore store, global::System.Func<global::Shop.Desk, TAction> prepare)
+            where TAction : notnull => store.DispatchCore<TAction>(Kind<TAction>.Index, prepare);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.DeskStore store, global::System.Func<global::Shop.Desk, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchCoreAsync<TAction>(Kind<TAction>.Index, prepare, cancellationToken);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchLocal<TAction>(global::Shop.DeskStore store, TAction action)
+            where TAction : notnull => store.DispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.UnappliedCause? TryDispatchLocal<TAction>(global::Shop.DeskStore store, TAction action)
+            where TAction : notnull => store.TryDispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchLocal<TAction>(global::Shop.DeskStore store, TAction action)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out _);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchLocal<TAction>(global::Shop.DeskStore store, TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out cause);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchLocal<TAction>(global::Shop.DeskStore store, global::System.Func<global::Shop.Desk, TAction> prepare)
+            where TAction : notnull => store.DispatchCore<TAction>(Kind<TAction>.Index, prepare);
+
+        public static int KindOf<TAction>() => Kind<TAction>.Index >= 0
+            ? Kind<TAction>.Index
+            : throw new global::System.ArgumentException($"No reducer of this store takes '{typeof(TAction)}'.");
+
+        private static int IndexOf(global::System.Type? type) =>
+            type is null ? -1 : global::System.Array.IndexOf(Types, type) is >= 0 and var index ? index : IndexOf(type.BaseType);
+
+        private static class Kind<TAction>
+        {
+            public static readonly int Index = IndexOf(typeof(TAction));
+        }
+    }
 
     /// <summary>What the runtime knows of this store.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
@@ -163,6 +241,10 @@ partial class DeskStore : global::Scuttlegen.Store<global::Shop.Desk>, global::S
         public override global::System.Collections.Immutable.ImmutableArray<string> LocalKinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Shop.Marked", "Shop.Typed");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Cleared), typeof(global::Shop.Said));
+
+        public override bool OrdersByClock => true;
+
+        public override bool HasDefaultOrder => true;
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Cleared).Module.ModuleVersionId);

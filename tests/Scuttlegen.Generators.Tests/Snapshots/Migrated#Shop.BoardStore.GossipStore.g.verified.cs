@@ -6,7 +6,8 @@
 
 namespace Shop;
 
-partial class BoardStore : global::Scuttlegen.Store<global::Shop.Board>, global::Scuttlegen.Runtime.ITableSource<global::Shop.Board>
+partial class BoardStore : global::Scuttlegen.Store<global::Shop.Board>, global::Scuttlegen.Runtime.ITableSource<global::Shop.Board>,
+    global::Shop.BoardStore.IDispatchesGossiped<global::Shop.Added>
 {
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     private BoardStore(global::Scuttlegen.Runtime.OpenStore<global::Shop.Board> open)
@@ -30,42 +31,113 @@ partial class BoardStore : global::Scuttlegen.Store<global::Shop.Board>, global:
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     static global::Scuttlegen.Runtime.ReplayTable<global::Shop.Board> global::Scuttlegen.Runtime.ITableSource<global::Shop.Board>.CreateTable() => new GossipTable();
 
-    /// <summary>Applies <see cref="global::Shop.Added"/> to the state at once. It is stored and sent to other peers in the background.</summary>
+    /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    public interface IDispatchesGossiped<in TAction> { }
+
+    /// <summary>Applies an action to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::Shop.Added action) =>
-        DispatchCore(0, action);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore(GossipCalls.KindOf<TAction>(), action);
 
-    /// <summary>Whether <see cref="global::Shop.Added"/> would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
     /// <param name="action">The action.</param>
-    public bool CanDispatch(global::Shop.Added action) =>
-        CanDispatchCore(0, action, out _);
+    private bool CanDispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out _);
 
-    /// <summary>Whether <see cref="global::Shop.Added"/> would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
-    public bool CanDispatch(global::Shop.Added action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
-        CanDispatchCore(0, action, out cause);
+    private bool CanDispatch<TAction>(TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out cause);
 
-    /// <summary>Applies <see cref="global::Shop.Added"/> to the state at once. Completes when it is stored, before any other peer can see it.</summary>
+    /// <summary>Applies an action to the state at once. Completes when it is stored, before any other peer can see it.</summary>
     /// <param name="action">The action.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::Shop.Added action, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync(0, action, cancellationToken);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync(GossipCalls.KindOf<TAction>(), action, cancellationToken);
 
-    /// <summary>Makes <see cref="global::Shop.Added"/> from the current state, and dispatches it before any other update is applied.</summary>
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Board, global::Shop.Added> prepare) =>
-        DispatchCore<global::Shop.Added>(0, prepare);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(global::System.Func<global::Shop.Board, TAction> prepare)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore<TAction>(GossipCalls.KindOf<TAction>(), prepare);
 
-    /// <summary>Makes <see cref="global::Shop.Added"/> from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
-    public global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Board, global::Shop.Added> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
-        DispatchCoreAsync<global::Shop.Added>(0, prepare, cancellationToken);
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(global::System.Func<global::Shop.Board, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync<TAction>(GossipCalls.KindOf<TAction>(), prepare, cancellationToken);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions) =>
+        base.Dispatch(actions);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new bool CanDispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+        base.CanDispatch(actions, out cause);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(actions, cancellationToken);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Board, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare) =>
+        base.Dispatch(prepare);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Board, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(prepare, cancellationToken);
+
+    [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
+    [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
+    internal static class GossipCalls
+    {
+        private static readonly global::System.Type?[] Types = [typeof(global::Shop.Added)];
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchGossiped<TAction>(global::Shop.BoardStore store, TAction action)
+            where TAction : notnull => store.DispatchCore(Kind<TAction>.Index, action);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchGossiped<TAction>(global::Shop.BoardStore store, TAction action)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out _);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static bool CanDispatchGossiped<TAction>(global::Shop.BoardStore store, TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+            where TAction : notnull => store.CanDispatchCore(Kind<TAction>.Index, action, out cause);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.BoardStore store, TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchCoreAsync(Kind<TAction>.Index, action, cancellationToken);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::Scuttlegen.Stamp DispatchGossiped<TAction>(global::Shop.BoardStore store, global::System.Func<global::Shop.Board, TAction> prepare)
+            where TAction : notnull => store.DispatchCore<TAction>(Kind<TAction>.Index, prepare);
+
+        [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
+        public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.BoardStore store, global::System.Func<global::Shop.Board, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+            where TAction : notnull => store.DispatchCoreAsync<TAction>(Kind<TAction>.Index, prepare, cancellationToken);
+
+        public static int KindOf<TAction>() => Kind<TAction>.Index >= 0
+            ? Kind<TAction>.Index
+            : throw new global::System.ArgumentException($"No reducer of this store takes '{typeof(TAction)}'.");
+
+        private static int IndexOf(global::System.Type? type) =>
+            type is null ? -1 : global::System.Array.IndexOf(Types, type) is >= 0 and var index ? index : IndexOf(type.BaseType);
+
+        private static class Kind<TAction>
+        {
+            public static readonly int Index = IndexOf(typeof(TAction));
+        }
+    }
 
     /// <summary>What the runtime knows of this store.</summary>
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
@@ -78,6 +150,10 @@ partial class BoardStore : global::Scuttlegen.Store<global::Shop.Board>, global:
         public override global::System.Collections.Immutable.ImmutableArray<string> Kinds { get; } = global::System.Collections.Immutable.ImmutableArray.Create<string>("Added");
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Type> ActionTypes { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Type>(typeof(global::Shop.Added));
+
+        public override bool OrdersByClock => true;
+
+        public override bool HasDefaultOrder => true;
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Added).Module.ModuleVersionId);

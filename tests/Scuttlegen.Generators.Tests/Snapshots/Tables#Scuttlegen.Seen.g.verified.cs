@@ -5,4 +5,4 @@
 //   Shop.Audited | 1 | - | -
 //   Shop.Product | 1 | :Shop.Audited, Code, Group, Id, IsApproved, Name, Price | Code[RegularExpression]19096a82, IsApproved[Editable]0b069958, Name[Required]811c9dc5, Name[StringLength]9201aa55, Price[Range]f01f4523, Product[Row]63135aea, Product[SortedBy]3e8d7b6c, Product[SortedBy]4f1d749e
 //   Shop.Stock | 1 | Products | -
-//   Shop.StockStore | 1 | - | Products[EditedBy]534bf2f8, StockStore[GossipStore]915541c5
+//   Shop.StockStore | 1 | - | Products[EditedBy]534bf2f8, StockStore[GossipStore]61f34136

@@ -11,6 +11,7 @@ public static class StockStoreDispatch2A0CDF1E
     /// <summary>Applies an action to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
     /// <param name="store">The store.</param>
     [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
     public static global::Scuttlegen.Stamp Dispatch<TAction>(this global::Shop.StockStore.IDispatchesGossiped<TAction> store, TAction action)
@@ -35,6 +36,7 @@ public static class StockStoreDispatch2A0CDF1E
     /// <param name="action">The action.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
     /// <param name="store">The store.</param>
     [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
     public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(this global::Shop.StockStore.IDispatchesGossiped<TAction> store, TAction action, global::System.Threading.CancellationToken cancellationToken = default)
@@ -43,6 +45,7 @@ public static class StockStoreDispatch2A0CDF1E
     /// <summary>Makes an action from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
     /// <param name="store">The store.</param>
     [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
     public static global::Scuttlegen.Stamp Dispatch<TAction>(this global::Shop.StockStore.IDispatchesGossiped<TAction> store, global::System.Func<global::Shop.Stock, TAction> prepare)
@@ -52,6 +55,7 @@ public static class StockStoreDispatch2A0CDF1E
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
     /// <param name="store">The store.</param>
     [global::System.Runtime.CompilerServices.MethodImpl(global::System.Runtime.CompilerServices.MethodImplOptions.AggressiveInlining)]
     public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(this global::Shop.StockStore.IDispatchesGossiped<TAction> store, global::System.Func<global::Shop.Stock, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
@@ -60,6 +64,7 @@ public static class StockStoreDispatch2A0CDF1E
     /// <summary>Applies an action to the state at once. It is stored and sent to other peers in the background.</summary>
     /// <param name="action">The action.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
     /// <param name="store">The store.</param>
     public static global::Scuttlegen.Stamp Dispatch<TAction>(this global::Shop.StockStore store, TAction action)
         where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
@@ -81,6 +86,7 @@ public static class StockStoreDispatch2A0CDF1E
     /// <param name="action">The action.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
     /// <param name="store">The store.</param>
     public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(this global::Shop.StockStore store, TAction action, global::System.Threading.CancellationToken cancellationToken = default)
         where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
@@ -88,6 +94,7 @@ public static class StockStoreDispatch2A0CDF1E
     /// <summary>Makes an action from the current state, and dispatches it before any other update is applied.</summary>
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
     /// <param name="store">The store.</param>
     public static global::Scuttlegen.Stamp Dispatch<TAction>(this global::Shop.StockStore store, global::System.Func<global::Shop.Stock, TAction> prepare)
         where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();
@@ -96,6 +103,7 @@ public static class StockStoreDispatch2A0CDF1E
     /// <param name="prepare">Makes the action from the current state.</param>
     /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
     /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
     /// <param name="store">The store.</param>
     public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(this global::Shop.StockStore store, global::System.Func<global::Shop.Stock, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
         where TAction : SupportedAction => throw new global::System.Diagnostics.UnreachableException();

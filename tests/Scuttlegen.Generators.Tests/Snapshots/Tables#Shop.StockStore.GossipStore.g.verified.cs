@@ -35,7 +35,68 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
 
     /// <summary>Says that <typeparamref name="TAction"/> is an action of this store.</summary>
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
-    public interface IDispatchesGossiped<TAction> { }
+    public interface IDispatchesGossiped<in TAction> { }
+
+    /// <summary>Applies an action to the state at once. It is stored and sent to other peers in the background.</summary>
+    /// <param name="action">The action.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore(GossipCalls.KindOf<TAction>(), action);
+
+    /// <summary>Whether an action would take effect now: no verifier or guard refuses it, and no reducer throws. Nothing is logged.</summary>
+    /// <param name="action">The action.</param>
+    private bool CanDispatch<TAction>(TAction action)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out _);
+
+    /// <summary>Whether an action would take effect now, and if not, why. A late update from another peer may still change that.</summary>
+    /// <param name="action">The action.</param>
+    /// <param name="cause">Why it would have no effect, such as the guard that refuses it.</param>
+    private bool CanDispatch<TAction>(TAction action, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause)
+        where TAction : global::Scuttlegen.IGossipAction => CanDispatchCore(GossipCalls.KindOf<TAction>(), action, out cause);
+
+    /// <summary>Applies an action to the state at once. Completes when it is stored, before any other peer can see it.</summary>
+    /// <param name="action">The action.</param>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(TAction action, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync(GossipCalls.KindOf<TAction>(), action, cancellationToken);
+
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied.</summary>
+    /// <param name="prepare">Makes the action from the current state.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::Scuttlegen.Stamp Dispatch<TAction>(global::System.Func<global::Shop.Stock, TAction> prepare)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCore<TAction>(GossipCalls.KindOf<TAction>(), prepare);
+
+    /// <summary>Makes an action from the current state, and dispatches it before any other update is applied. Completes when it is stored.</summary>
+    /// <param name="prepare">Makes the action from the current state.</param>
+    /// <param name="cancellationToken">Cancels the wait. The update may still be stored.</param>
+    /// <returns>The stamp, which identifies the update on every peer.</returns>
+    /// <exception cref="global::Scuttlegen.ActionRefusedException">The action is refused, and is not stored. With an authority, an action that only a guard refuses is stored, and the authority decides.</exception>
+    private global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync<TAction>(global::System.Func<global::Shop.Stock, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
+        where TAction : global::Scuttlegen.IGossipAction => DispatchCoreAsync<TAction>(GossipCalls.KindOf<TAction>(), prepare, cancellationToken);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions) =>
+        base.Dispatch(actions);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new bool CanDispatch(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, [global::System.Diagnostics.CodeAnalysis.NotNullWhen(false)] out global::Scuttlegen.UnappliedCause? cause) =>
+        base.CanDispatch(actions, out cause);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction> actions, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(actions, cancellationToken);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::Scuttlegen.Stamp Dispatch(global::System.Func<global::Shop.Stock, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare) =>
+        base.Dispatch(prepare);
+
+    /// <summary>The same as the method of the base class, for several actions as one update.</summary>
+    private new global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsync(global::System.Func<global::Shop.Stock, global::System.Collections.Generic.IEnumerable<global::Scuttlegen.IGossipAction>> prepare, global::System.Threading.CancellationToken cancellationToken = default) =>
+        base.DispatchAsync(prepare, cancellationToken);
 
     [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
     [global::System.ComponentModel.EditorBrowsable(global::System.ComponentModel.EditorBrowsableState.Never)]
@@ -67,9 +128,16 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
         public static global::System.Threading.Tasks.ValueTask<global::Scuttlegen.Stamp> DispatchAsyncGossiped<TAction>(global::Shop.StockStore store, global::System.Func<global::Shop.Stock, TAction> prepare, global::System.Threading.CancellationToken cancellationToken = default)
             where TAction : notnull => store.DispatchCoreAsync<TAction>(Kind<TAction>.Index, prepare, cancellationToken);
 
+        public static int KindOf<TAction>() => Kind<TAction>.Index >= 0
+            ? Kind<TAction>.Index
+            : throw new global::System.ArgumentException($"No reducer of this store takes '{typeof(TAction)}'.");
+
+        private static int IndexOf(global::System.Type? type) =>
+            type is null ? -1 : global::System.Array.IndexOf(Types, type) is >= 0 and var index ? index : IndexOf(type.BaseType);
+
         private static class Kind<TAction>
         {
-            public static readonly int Index = global::System.Array.IndexOf(Types, typeof(TAction));
+            public static readonly int Index = IndexOf(typeof(TAction));
         }
     }
 
@@ -91,6 +159,10 @@ partial class StockStore : global::Scuttlegen.Store<global::Shop.Stock>, global:
             new global::Scuttlegen.Runtime.VersionedKind(0, 1, 1), // "product.added" as version 1 writes it
             new global::Scuttlegen.Runtime.VersionedKind(1, 1, 1), // "product.patched" as version 1 writes it
             new global::Scuttlegen.Runtime.VersionedKind(2, 1, 1)); // "product.removed" as version 1 writes it
+
+        public override bool OrdersByClock => true;
+
+        public override bool HasDefaultOrder => true;
 
         public override global::System.Collections.Immutable.ImmutableArray<global::System.Guid> CodeVersions { get; } = global::System.Collections.Immutable.ImmutableArray.Create<global::System.Guid>(
             typeof(global::Shop.Stock).Module.ModuleVersionId,

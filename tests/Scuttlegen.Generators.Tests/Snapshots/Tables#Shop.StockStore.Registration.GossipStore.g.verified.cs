@@ -24,6 +24,19 @@ namespace Shop
                 services, null, configure, global::Shop.StockStore.OpenAsync);
 
         /// <summary>
+        /// Registers <see cref="global::Shop.StockStore"/> as a singleton. The host opens it when it starts and closes it after its services have stopped.
+        /// Each room has one store, however often it is registered.
+        /// </summary>
+        /// <param name="services">The services of the application.</param>
+        /// <param name="configure">Sets the options, as in <c>OpenAsync</c>.</param>
+        /// <returns><paramref name="services"/>.</returns>
+        public static global::Microsoft.Extensions.DependencyInjection.IServiceCollection AddStockStore(
+            this global::Microsoft.Extensions.DependencyInjection.IServiceCollection services,
+            global::System.Func<global::Scuttlegen.StoreOptions, global::Scuttlegen.StoreOptions> configure) =>
+            global::Scuttlegen.Runtime.StoreServiceCollectionExtensions.AddGossipStore<global::Shop.StockStore>(
+                services, null, configure is null ? null : (_, options) => configure(options), global::Shop.StockStore.OpenAsync);
+
+        /// <summary>
         /// Registers <see cref="global::Shop.StockStore"/> under a key: one store for each key, to be injected with <c>[FromKeyedServices(key)]</c>.
         /// </summary>
         /// <param name="services">The services of the application.</param>
@@ -36,27 +49,6 @@ namespace Shop
             global::System.Func<global::System.IServiceProvider, global::Scuttlegen.StoreOptions, global::Scuttlegen.StoreOptions>? configure = null) =>
             global::Scuttlegen.Runtime.StoreServiceCollectionExtensions.AddGossipStore<global::Shop.StockStore>(
                 services, serviceKey ?? throw new global::System.ArgumentNullException(nameof(serviceKey)), configure, global::Shop.StockStore.OpenAsync);
-    }
-}
-
-namespace Scuttlegen.Extensions
-{
-    /// <summary>Registers <see cref="global::Shop.StockStore"/> for dependency injection.</summary>
-    [global::System.CodeDom.Compiler.GeneratedCode("Scuttlegen.Generators", "0.1")]
-    public static class StockStoreRegistrationE505C66F
-    {
-        /// <summary>
-        /// Registers <see cref="global::Shop.StockStore"/> as a singleton. The host opens it when it starts and closes it after its services have stopped.
-        /// Each room has one store, however often it is registered.
-        /// </summary>
-        /// <param name="services">The services of the application.</param>
-        /// <param name="configure">Sets the options, as in <c>OpenAsync</c>.</param>
-        /// <returns><paramref name="services"/>.</returns>
-        public static global::Microsoft.Extensions.DependencyInjection.IServiceCollection AddStockStore(
-            this global::System.Collections.Generic.IList<global::Microsoft.Extensions.DependencyInjection.ServiceDescriptor> services,
-            global::System.Func<global::Scuttlegen.StoreOptions, global::Scuttlegen.StoreOptions>? configure) =>
-            global::Scuttlegen.Runtime.StoreServiceCollectionExtensions.AddGossipStore<global::Shop.StockStore>(
-                (global::Microsoft.Extensions.DependencyInjection.IServiceCollection)services, null, configure is null ? null : (_, options) => configure(options), global::Shop.StockStore.OpenAsync);
 
         /// <summary>
         /// Registers <see cref="global::Shop.StockStore"/> under a key: one store for each key, to be injected with <c>[FromKeyedServices(key)]</c>.
@@ -66,10 +58,10 @@ namespace Scuttlegen.Extensions
         /// <param name="configure">Sets the options, as in <c>OpenAsync</c>.</param>
         /// <returns><paramref name="services"/>.</returns>
         public static global::Microsoft.Extensions.DependencyInjection.IServiceCollection AddKeyedStockStore(
-            this global::System.Collections.Generic.IList<global::Microsoft.Extensions.DependencyInjection.ServiceDescriptor> services,
+            this global::Microsoft.Extensions.DependencyInjection.IServiceCollection services,
             object serviceKey,
-            global::System.Func<global::Scuttlegen.StoreOptions, global::Scuttlegen.StoreOptions>? configure) =>
+            global::System.Func<global::Scuttlegen.StoreOptions, global::Scuttlegen.StoreOptions> configure) =>
             global::Scuttlegen.Runtime.StoreServiceCollectionExtensions.AddGossipStore<global::Shop.StockStore>(
-                (global::Microsoft.Extensions.DependencyInjection.IServiceCollection)services, serviceKey ?? throw new global::System.ArgumentNullException(nameof(serviceKey)), configure is null ? null : (_, options) => configure(options), global::Shop.StockStore.OpenAsync);
+                services, serviceKey ?? throw new global::System.ArgumentNullException(nameof(serviceKey)), configure is null ? null : (_, options) => configure(options), global::Shop.StockStore.OpenAsync);
     }
 }

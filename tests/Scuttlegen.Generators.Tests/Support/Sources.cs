@@ -81,7 +81,7 @@ internal static class Sources
 
         public sealed record Stock([EditedBy(AccessRole.Writer)] Table<int, Product> Products);
 
-        [GossipStore(typeof(Stock), Version = 2, AllRulesSince = 2, GenericDispatch = true)]
+        [GossipStore(typeof(Stock), Version = 2, AllRulesSince = 2)]
         public sealed partial class StockStore;
         """;
 

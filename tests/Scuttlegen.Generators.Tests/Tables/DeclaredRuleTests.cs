@@ -33,8 +33,9 @@ public sealed class DeclaredRuleTests
     /// <summary>Set <c>SCUTTLEGEN_ROW_SEEDS</c> to try more. Seed 54 has failed once.</summary>
     public static TheoryData<int> Seeds =>
     [
-        .. Enumerable.Range(1, int.Parse(Environment.GetEnvironmentVariable("SCUTTLEGEN_ROW_SEEDS") ?? "4", CultureInfo.InvariantCulture))
-            .Union([54]),
+        .. Enumerable.Range(1, Environment.GetEnvironmentVariable("SCUTTLEGEN_ROW_SEEDS") is { } count
+            ? int.Parse(count, CultureInfo.InvariantCulture)
+            : QuickRun.Shorten(4)).Union([54]),
     ];
 
     [Theory]

@@ -29,13 +29,14 @@ public sealed class KeptVerdictTests
     private const string Program = State + """
         public static class Program
         {
-            public static async Task<string> Run(InMemoryFeedStorage storage, int first)
+            public static async Task<string> Run(
+                InMemoryFeedStorage storage, int first, System.Action<IGossipStore, IGossipAction[]> write)
             {
                 await using var store = await TheStore.OpenAsync(o => o with { StorageFactory = _ => storage });
                 R[] rows = [new(1, ""), new(2, Balance: 1), new(3, Price: 0), new(4, Share: 0.1f), new(5, Code: "long"), new(6),
                     new(7, Price: 10)];
-                foreach (var row in first < 0 ? [] : rows) store.Dispatch((row with { Id = first + row.Id }).PrepareAdd());
-                if (first >= 0) await store.DispatchAsync(new R(first + 6).PreparePatch(new R(first + 6, Balance: 5)));
+                foreach (var row in first < 0 ? [] : rows) write(store, [(row with { Id = first + row.Id }).PrepareAdd()]);
+                if (first >= 0) write(store, [new R(first + 6).PreparePatch(new R(first + 6, Balance: 5))]);
                 return string.Join(" ", store.State.Rows.Select(row => row.Id + (row.Balance == 5 ? "!" : "")));
             }
         }
@@ -59,12 +60,12 @@ public sealed class KeptVerdictTests
                 .Order(StringComparer.Ordinal));
         Assert.All(kept.Findings, static found => Assert.Equal(Microsoft.CodeAnalysis.DiagnosticSeverity.Error, found.Severity));
         Assert.EndsWith("set Version = 2, AllRulesSince = 2", kept.Messages.First(), StringComparison.Ordinal);
-        Assert.Equal("1 2 3 5 6!", await kept.Run("Program", storage, 0));
+        Assert.Equal("1 2 3 5 6!", await kept.Run("Program", storage, 0, UncheckedWrites.Writer));
 
         var corrected = await BuildWith(", Version = 2, AllRulesSince = 2");
         Assert.Empty(corrected.Messages);
-        Assert.Equal("1 2 3 5 6! 14 16", await corrected.Run("Program", storage, 10));
-        Assert.Equal("1 2 3 5 6! 14 16", await corrected.Run("Program", storage, -1));
+        Assert.Equal("1 2 3 5 6! 14 16", await corrected.Run("Program", storage, 10, UncheckedWrites.Writer));
+        Assert.Equal("1 2 3 5 6! 14 16", await corrected.Run("Program", storage, -1, UncheckedWrites.Writer));
     }
 
     [Theory]

@@ -23,11 +23,11 @@ public sealed class RowDeclarationTests
     [InlineData($"{Row}(int Id, [field: Range(1, 5)] int Stars);")]
     [InlineData($"{Row}(int Id, int Stars) : B(Id, Stars); public record B {{ public B(int id, [Range(1, 5)] int stars) {Body} }}")]
     [InlineData($"{Row}(int Id, Part Part); public sealed class Part {{ public Part(int id, [Range(1, 5)] int stars) {Body} }}")]
-    [InlineData($"{Row}(int Id, Part Part); public sealed record Part([Range(1, 5)] int Stars);", DiagnosticSeverity.Warning)]
-    public async Task A_rule_that_no_guard_follows_is_reported_once(string source, DiagnosticSeverity severity = DiagnosticSeverity.Error)
+    [InlineData($"{Row}(int Id, Part Part); public sealed record Part([Range(1, 5)] int Stars);")]
+    public async Task A_rule_that_no_guard_follows_is_reported_once(string source)
     {
         var found = Assert.Single((await Build.Of(source)).Findings);
-        Assert.Equal(("SCUT0033", severity), (found.Id, found.Severity));
+        Assert.Equal(("SCUT0033", DiagnosticSeverity.Error), (found.Id, found.Severity));
     }
 
     [Fact]

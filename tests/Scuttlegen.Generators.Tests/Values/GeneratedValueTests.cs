@@ -73,29 +73,64 @@ public sealed class GeneratedValueTests
     [InlineData("public sealed class Card { private int _rank; public int Raise() => ++_rank; }", "it holds '_rank'")]
     [InlineData("file sealed record Card;", "make it internal or public")]
     [InlineData("public readonly partial struct Card;", "another source generator")]
-    public async Task A_type_that_would_lose_data_gets_a_warning_and_no_codec(string declaration, string reason)
+    public async Task A_type_that_would_lose_data_gets_an_error_and_no_codec(string declaration, string reason)
     {
         var build = await TwoProjects.Build("", ProgramOf(declaration, "return GSet<Card>.Empty.Add(new());"), DomainView.SameProject);
-        AssertWarns(build, reason);
+        AssertReports(build, reason);
         Assert.Throws<UnsupportedValueTypeException>(() => build.Call<object>("Run"));
     }
 
-    [Fact]
-    public async Task A_register_refuses_bytes_that_sort_in_another_order_although_a_set_takes_them()
+    [Theory]
+    [InlineData("public sealed record Card(int Rank = 0) : System.IComparable { public int CompareTo(object? other) => 0; }")]
+    [InlineData("public sealed record Card(System.Collections.Immutable.ImmutableList<int>? Ranks = null);")]
+    public async Task A_register_refuses_values_without_a_known_order_although_a_set_takes_them(string card)
     {
-        var build = await TwoProjects.Build(Card, ProgramOf("", "Hex(new Card(1)); return MinRegister<Card>.Empty.Lower(new(-1));"));
-        AssertWarns(build, "its bytes do not sort as its values do");
+        var build = await TwoProjects.Build(card, ProgramOf("", "Hex(new Card()); return MinRegister<Card>.Empty.Lower(new());"));
+        AssertReports(build, "knows no order");
         var refusal = Assert.Throws<UnsupportedValueTypeException>(() => build.Call<object>("Run"));
-        Assert.Contains("do not sort", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("knows no order", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Registers_keep_the_extremes_of_each_pair_of_ordered_types()
+    {
+        string[] rising =
+        [
+            "-300, -1, 0, 24", "\"B\", \"aa\", \"b\"", "-1.5, 0.25, 1e9", "-2m, 0.5m, 10m", "(int?)null, -1, 1",
+            "new System.Version(1, 2), new System.Version(1, 2, 0), new System.Version(1, 10)",
+            "System.TimeSpan.MinValue, System.TimeSpan.Zero", "new Card(-1), new Card(0), new Card(1)",
+        ];
+        var pairs =
+            from first in rising
+            from second in rising
+            select $"from x in new[] {{ {first} }} from y in new[] {{ {second} }} select (x, y)";
+        var checks = pairs.Append($"new[] {{ {rising[5]} }}").Select(static values => $"Check([.. {values}]);");
+        var build = await TwoProjects.Build(Card, "using System.Linq;" + ProgramOf("", $$"""
+            var wrong = "";
+            {{string.Concat(checks)}}
+            return wrong;
+
+            void Check<T>(T[] values) where T : notnull
+            {
+                foreach (var (less, more) in values.Zip(values.Skip(1)))
+                {
+                    var max = MaxRegister<T>.Empty.Raise(less).Value.Merge(MaxRegister<T>.Empty.Raise(more)).Raise(less).Value;
+                    var min = MinRegister<T>.Empty.Lower(more).Value.Merge(MinRegister<T>.Empty.Lower(less)).Lower(more).Value;
+                    if (!max.Value.Equals(more) || !min.Value.Equals(less)) wrong += $"{less} < {more}; ";
+                }
+            }
+            """));
+        Assert.Empty(build.Findings);
+        Assert.Equal("", build.Call<object>("Run"));
     }
 
     [Theory]
     [InlineData("public sealed class Card { public int Rank { get; set; } }", "'Card.Rank' can be set")]
-    [InlineData("public sealed record Card(int[]? Ranks = null);", "use ImmutableArray<int>")]
+    [InlineData("public sealed record Card(int[]? Ranks = null);", "use ImmutableArray<int>, with 'using System.Collections.Immutable'")]
     public async Task A_mutable_type_gets_a_codec_and_a_warning(string declaration, string reason)
     {
         var build = await TwoProjects.Build("", ProgramOf(declaration, "return GSet<Card>.Empty.Add(new()).Value.Count;"));
-        AssertWarns(build, reason, "SCUT3032");
+        AssertReports(build, reason, "SCUT3032");
         Assert.Equal(1, build.Call<object>("Run"));
     }
 
@@ -104,7 +139,7 @@ public sealed class GeneratedValueTests
     {
         const string Types = "public record Card; public record Trump(int Rank) : Card;";
         var build = await TwoProjects.Build("", ProgramOf(Types, "return GSet<Card>.Empty.Add(new Trump(1));"));
-        AssertWarns(build, "refuses the derived type 'Trump'");
+        AssertReports(build, "refuses the derived type 'Trump'");
         Assert.Throws<InvalidOperationException>(() => build.Call<object>("Run"));
     }
 
@@ -115,7 +150,7 @@ public sealed class GeneratedValueTests
     {
         const string Domain = "public sealed record Card(int Rank) { internal int Mark { get; init; } }";
         var build = await TwoProjects.Build(Domain, ProgramOf("", "return GSet<Card>.Empty.Add(new(1));"), view);
-        AssertWarns(build, "would lose 'Card.Mark'");
+        AssertReports(build, "would lose 'Card.Mark'");
         Assert.Throws<UnsupportedValueTypeException>(() => build.Call<object>("Run"));
     }
 
@@ -154,7 +189,7 @@ public sealed class GeneratedValueTests
     {
         var domain = Usings + Card + "public sealed record Game(GSet<Card> Cards);";
         var build = await TwoProjects.Build(domain, ProgramOf(Declared + ByHand, "return Hex(new Card(3));"));
-        AssertWarns(build, "'Domain' writes it as Card[Rank:int32], and 'Consumer' as codec(Card); by ByHand");
+        AssertReports(build, "'Domain' writes it as Card[Rank:int32], and 'Consumer' as codec(Card); by ByHand");
         Start(build, isDomainFirst);
         Assert.Throws<UnsupportedValueTypeException>(() => build.Call<object>("Run"));
     }
@@ -218,10 +253,10 @@ public sealed class GeneratedValueTests
         System.Runtime.CompilerServices.RuntimeHelpers.RunModuleConstructor(first.ManifestModule.ModuleHandle);
     }
 
-    private static void AssertWarns(TwoProjects build, string reason, string id = "SCUT3031")
+    private static void AssertReports(TwoProjects build, string reason, string id = "SCUT3031")
     {
         var found = Assert.Single(build.Findings);
-        Assert.Equal((id, DiagnosticSeverity.Warning), (found.Id, found.Severity));
+        Assert.Equal((id, DiagnosticSeverity.Error), (found.Id, found.Severity));
         Assert.Contains(reason, found.GetMessage(CultureInfo.InvariantCulture), StringComparison.Ordinal);
     }
 

@@ -41,8 +41,9 @@ public static class ArchiveReducers
     [Reducer]
     public static Archive Keep(Archive state, Blocks action) => state with { Blocks = action };
 
+    // A state may hold a default array, but a new action may not.
     [Reducer]
-    public static Archive Keep(Archive state, Lists action) => state with { Lists = action };
+    public static Archive Keep(Archive state, Lists action) => state with { Lists = action with { Missing = default } };
 
     [Reducer]
     public static Archive Keep(Archive state, Sorted action) => state with { Sorted = action };
@@ -55,5 +56,5 @@ public static class ArchiveReducers
         state with { Nullables = new Nullables(action.Number, action.Text, null, null, null, action.Address, null) };
 }
 
-[GossipStore(typeof(Archive), Name = "archive")]
+[GossipStore(typeof(Archive), Name = "archive", OrdersByClock = false)]
 public sealed partial class ArchiveStore;

@@ -71,7 +71,5 @@ public sealed record Board(
     public Selection? Selection { get; init; }
 }
 
-#pragma warning disable SCUT4017 // The frozen logs of this store were written without the order of the clock.
-[GossipStore(typeof(Board), Name = "board")]
+[GossipStore(typeof(Board), Name = "board", OrdersByClock = false)]
 public sealed partial class BoardStore;
-#pragma warning restore SCUT4017

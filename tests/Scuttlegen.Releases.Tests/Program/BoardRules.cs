@@ -29,9 +29,11 @@ public static class BoardReducers
     [Reducer]
     public static ORSet<string> Untag(ORSet<string> tags, TagRemoved action) => tags.Remove(action.Removal);
 
+#pragma warning disable SCUT4020 // The frozen logs of this store keep no places.
     [Reducer]
     public static ReplicatedText Edit(ReplicatedText notes, NotesEdited action, ReplayContext context) =>
         notes.Apply(action.Edit, Dot.From(context));
+#pragma warning restore SCUT4020
 
     [Reducer(Commutes = true)]
     public static PNCounter Vote(PNCounter votes, VotesCast action, ReplayContext context) => votes.Add(context.Source, action.Votes);

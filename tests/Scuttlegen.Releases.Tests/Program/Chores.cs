@@ -20,5 +20,5 @@ public static class ChoreReducers
     public static Chores Add(Chores state, ChoreAdded action) => new(state.Items.Add(new Chore(action.Title, action.Minutes)));
 }
 
-[GossipStore(typeof(Chores), Name = "chores", StateVersion = 1)]
+[GossipStore(typeof(Chores), Name = "chores", StateVersion = 1, OrdersByClock = false)]
 public sealed partial class ChoreStore;

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Scuttlegen;
 
@@ -10,16 +11,19 @@ public sealed class Disk(Source self) : IFeedStorage
     private readonly Lock _gate = new();
     private readonly List<StoredBatch> _batches = [];
     private readonly Dictionary<Source, StoredProof> _proofs = [];
+    private readonly ConcurrentDictionary<string, byte[]> _values = [];
     private Source _self = self;
+    private StoredCut? _cut;
     private int _replays;
 
     public Disk Copy()
     {
         lock (_gate)
         {
-            var copy = new Disk(_self);
+            var copy = new Disk(_self) { _cut = _cut };
             copy._batches.AddRange(_batches);
             foreach (var (source, proof) in _proofs) copy._proofs.Add(source, proof);
+            foreach (var (key, value) in _values) copy._values[key] = value;
             return copy;
         }
     }
@@ -69,6 +73,37 @@ public sealed class Disk(Source self) : IFeedStorage
         lock (_gate) _batches.AddRange(batches);
         return ValueTask.CompletedTask;
     }
+
+    public ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default) => new(_cut);
+
+    public ValueTask WriteCutAsync(
+        StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default)
+    {
+        _cut = cut;
+        lock (_gate) _batches.RemoveAll(batch => batch.ReadLastSequence() <= forgotten.GetValueOrDefault(batch.Source));
+        return ValueTask.CompletedTask;
+    }
+
+    public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default) =>
+        new(_values.GetValueOrDefault(key)?.ToArray());
+
+    public ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default) =>
+        new([.. _values.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal)]);
+
+    public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default)
+    {
+        _values[key] = value.ToArray();
+        return ValueTask.CompletedTask;
+    }
+
+    public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default)
+    {
+        _values.TryRemove(key, out _);
+        return ValueTask.CompletedTask;
+    }
+
+    public ValueTask DeleteAsync(CancellationToken cancellationToken = default) =>
+        throw new NotSupportedException("No room is forgotten on this storage.");
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 }

@@ -68,7 +68,7 @@ public sealed record DomainCount(int Actions)
     public static DomainCount Initial { get; } = new(0);
 }
 
-[GossipStore(typeof(DomainCount), Name = "domain")]
+[GossipStore(typeof(DomainCount), Name = "domain", OrdersByClock = false)]
 public sealed partial class DomainStore
 {
     [Reducer]

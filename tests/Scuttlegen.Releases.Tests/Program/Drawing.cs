@@ -65,5 +65,5 @@ public static class DrawingReducers
     }
 }
 
-[GossipStore(typeof(Drawing), Name = "drawing")]
+[GossipStore(typeof(Drawing), Name = "drawing", OrdersByClock = false)]
 public sealed partial class DrawingStore;

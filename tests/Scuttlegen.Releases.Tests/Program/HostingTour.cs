@@ -24,9 +24,10 @@ public static class HostingTour
         builder.Logging.ClearProviders();
         builder.WebHost.ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         builder.Services.AddGossip();
-        builder.Services.AddChoreStore(static (services, o) => o.AllowUnsigned().UseTcp(services.GetRequiredService<StreamTransport>()));
+        builder.Services.AddChoreStore(
+            static (services, o) => o.AllowUnsigned().UseMemory().UseTcp(services.GetRequiredService<StreamTransport>()));
         await using var application = builder.Build();
-        application.MapGossip();
+        application.MapGossip().AllowAnonymous();
         application.MapSignalling();
         application.MapInspector();
         await application.StartAsync();

@@ -6,7 +6,7 @@ using Scuttlegen.Extensions;
 using Scuttlegen.Tables;
 
 // This store has the mistakes that a release accepted, so that its log shows how they replay.
-#pragma warning disable SCUT0033, SCUT0051
+#pragma warning disable SCUT0033, SCUT0051, SCUT4027
 
 namespace ReleaseProgram;
 
@@ -52,7 +52,7 @@ public sealed record Kiosk(
     int Sold = 0);
 
 /// <summary>Has no owner, and does not order by the clock.</summary>
-[GossipStore(typeof(Kiosk), Name = "kiosk")]
+[GossipStore(typeof(Kiosk), Name = "kiosk", OrdersByClock = false)]
 public sealed partial class KioskStore
 {
     [Guard]

@@ -16,16 +16,17 @@ public sealed record Log(string Name, Func<string, Task>? WriteAsync, Func<strin
 
     public static StoreOptions Unsigned(StoreOptions options) => options.AllowUnsigned();
 
-    public static StoreOptions Signed(StoreOptions options) => options.UseEd25519(Identities.KeyOf(1));
+    public static StoreOptions Signed(StoreOptions options) => options.UseEd25519(Identities.KeyOf(1)).WithoutOwner();
 
-    public static StoreOptions SignedBySecond(StoreOptions options) => options.UseEd25519(Identities.KeyOf(2));
+    public static StoreOptions SignedBySecond(StoreOptions options) => options.UseEd25519(Identities.KeyOf(2)).WithoutOwner();
 
     public static StoreOptions Encrypted(StoreOptions options) =>
         Signed(options).UseRoomKeys(new RoomKeyRing(Identities.RoomKey(2), Identities.RoomKey()));
 
-    /// <summary>Short intervals, so that writing the files takes seconds.</summary>
-    public static StoreOptions Quick(StoreOptions options) => options with
+    /// <summary>Short intervals, so that writing the files takes seconds. The store may lack an owner and a storage.</summary>
+    public static StoreOptions Quick(StoreOptions options) => options.WithoutOwner().UseMemory() with
     {
+        StorageFactory = options.StorageFactory,
         Gossip = new GossipOptions
         {
             HeartbeatInterval = TimeSpan.FromMilliseconds(50),

@@ -37,5 +37,5 @@ public static class NotebookReducers
     public static bool IsByOwner(Notebook state, IForOwners action, ReplayContext context) => state.Access.IsOwner(context);
 }
 
-[GossipStore(typeof(Notebook), Name = "notebook")]
+[GossipStore(typeof(Notebook), Name = "notebook", OrdersByClock = false)]
 public sealed partial class NotebookStore;

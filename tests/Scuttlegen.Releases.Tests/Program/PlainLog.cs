@@ -79,5 +79,5 @@ public static class NewerBoardReducers
     public static NewerBoard Sketch(NewerBoard state, Sketched action) => state with { Sketch = action.What };
 }
 
-[GossipStore(typeof(NewerBoard), Name = "board")]
+[GossipStore(typeof(NewerBoard), Name = "board", OrdersByClock = false)]
 public sealed partial class NewerBoardStore;

@@ -64,9 +64,10 @@ public static class ReleaseFiles
 
     public static IReadOnlyList<Conversation> Conversations { get; } =
     [
-        new("signed", static (number, options) => options.UseEd25519(Identities.KeyOf(number))),
+        new("signed", static (number, options) => options.UseEd25519(Identities.KeyOf(number)).WithoutOwner()),
         new("unsigned", static (_, options) => options.AllowUnsigned()),
-        new("encrypted", static (number, options) => options.UseEd25519(Identities.KeyOf(number)).UseRoomKey(Identities.RoomKey())),
+        new("encrypted", static (number, options) =>
+            options.UseEd25519(Identities.KeyOf(number)).WithoutOwner().UseRoomKey(Identities.RoomKey())),
     ];
 
     public static IReadOnlyList<NatsArchiveDump> Archives { get; } = [new("signed", false), new("encrypted", true)];

@@ -12,20 +12,20 @@ public static class RolesLog
         await using var writer = await NotebookStore.OpenAsync(o => Options(2, o));
         await using var stranger = await NotebookStore.OpenAsync(o => Options(3, o));
         await owner.DispatchAsync(new Noted("Owner. "));
-        await writer.DispatchAsync(new Noted("Too early. "));
+        writer.DispatchUnchecked(new Noted("Too early. "));
         await MeetAsync(2);
         await owner.DispatchAsync(new AccessGranted(writer.Source.Peer, AccessRole.Writer));
         await MeetAsync(3);
         clock.Advance();
         await writer.DispatchAsync(new Noted("Writer. "));
-        await writer.DispatchAsync(new Cleared());
-        await stranger.DispatchAsync(new Noted("Stranger. "));
+        writer.DispatchUnchecked(new Cleared());
+        stranger.DispatchUnchecked(new Noted("Stranger. "));
         await stranger.DispatchAsync(new Knocked("Sam"));
         await MeetAsync(7);
         await owner.DispatchAsync(new AccessGranted(stranger.Source.Peer, AccessRole.Owner));
         await owner.DispatchAsync(new AccessRevoked(writer.Source.Peer));
         await MeetAsync(9);
-        await writer.DispatchAsync(new Noted("Too late. "));
+        writer.DispatchUnchecked(new Noted("Too late. "));
         await stranger.DispatchAsync(new Noted("Second owner."));
         await MeetAsync(11);
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Scuttlegen;
+using Scuttlegen.Crdt;
 using Scuttlegen.Testing;
 using Scuttlegen.Wire;
 
@@ -11,6 +12,8 @@ namespace ReleaseProgram;
 /// <param name="Rewrite">Reads what some release wrote, and writes the value again.</param>
 public sealed record Sample(string Name, string Text, Func<string, string> Rewrite)
 {
+    public static JsonSerializerOptions WholeJson { get; } = new() { Converters = { new CrdtJsonConverterFactory() } };
+
     public static Sample OfAction<T>(string name, T action)
         where T : IGossipAction<T> => new(name, Write(action), text =>
         {
@@ -26,8 +29,8 @@ public sealed record Sample(string Name, string Text, Func<string, string> Rewri
     {
         yield return new Sample(name, Convert.ToHexStringLower(CodecLaws.Encode(value)), static text =>
             Convert.ToHexStringLower(CodecLaws.Encode(CodecLaws.Decode<T>(Convert.FromHexString(text)))));
-        yield return new Sample(name + ".json", JsonSerializer.Serialize(value), static text =>
-            JsonSerializer.Serialize(JsonSerializer.Deserialize<T>(text)));
+        yield return new Sample(name + ".json", JsonSerializer.Serialize(value, WholeJson), static text =>
+            JsonSerializer.Serialize(JsonSerializer.Deserialize<T>(text), WholeJson));
     }
 
     public static Sample OfText<T>(string name, T value)

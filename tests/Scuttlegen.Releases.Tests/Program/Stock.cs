@@ -37,7 +37,7 @@ public sealed record Stock(
     public static Stock Initial { get; } = new([], []);
 }
 
-[GossipStore(typeof(Stock), Name = "stock", StateVersion = 1)]
+[GossipStore(typeof(Stock), Name = "stock", StateVersion = 1, OrdersByClock = false)]
 public sealed partial class StockStore
 {
     [Guard]

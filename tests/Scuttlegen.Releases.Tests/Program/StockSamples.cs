@@ -48,10 +48,10 @@ public static class StockSamples
         await store.DispatchAsync(Saw.PrepareAdd());
         await store.DispatchAsync(store.State.Articles[40].PrepareRemove());
         await store.DispatchAsync(new Repriced(Saw.Id, Patch<Article>.Between(Saw, Saw with { Price = 18 })));
-        await store.DispatchAsync(new Repriced(Saw.Id, Patch<Article>.Between(Saw, Saw with { Price = 501 })));
-        await store.DispatchAsync(Saw.PrepareAdd());
-        await store.DispatchAsync((Saw with { Id = 101, Name = "Sold", Sold = 1 }).PrepareAdd());
-        await store.DispatchAsync((Saw with { Id = 40 }).PreparePatch(Saw with { Id = 40, Price = 1 }));
+        store.DispatchUnchecked(new Repriced(Saw.Id, Patch<Article>.Between(Saw, Saw with { Price = 501 })));
+        store.DispatchUnchecked(Saw.PrepareAdd());
+        store.DispatchUnchecked((Saw with { Id = 101, Name = "Sold", Sold = 1 }).PrepareAdd());
+        store.DispatchUnchecked((Saw with { Id = 40 }).PreparePatch(Saw with { Id = 40, Price = 1 }));
         Article[] invalid =
         [
             Saw with { Name = " " },
@@ -60,7 +60,8 @@ public static class StockSamples
             Saw with { Price = -1 },
             Saw with { Supplier = "nobody" },
         ];
-        foreach (var article in invalid) await store.DispatchAsync(Saw.PreparePatch(article));
+        foreach (var article in invalid) store.DispatchUnchecked(Saw.PreparePatch(article));
+        await store.FlushAsync();
     }
 
     private static async Task<IReadOnlyList<string>> DescribeAsync(string path)

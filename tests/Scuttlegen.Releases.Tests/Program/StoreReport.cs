@@ -10,7 +10,7 @@ namespace ReleaseProgram;
 /// <summary>What a log holds, and what its store logs while it is open, in lines of text.</summary>
 public sealed class StoreReport : ILoggerFactory, ILogger
 {
-    private static readonly JsonSerializerOptions Json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Json = new(Sample.WholeJson) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
     private readonly ConcurrentQueue<string> _messages = [];
 
     /// <param name="open">Opens the store, which logs here.</param>

@@ -140,7 +140,7 @@ public static class WireSamples
         store.Dispatch(Times);
         store.Dispatch(Names);
         store.Dispatch(Blocks);
-        store.Dispatch(Lists);
+        store.Dispatch(Lists with { Missing = [] });
         store.Dispatch(Sorted);
         store.Dispatch(Composed);
         var before = store.ComputeStateHash();

@@ -83,20 +83,20 @@ public static class WorkshopRules
     public static Workshop Win(Workshop state, LotDrawn action, ReplayContext context) =>
         state with { Wins = state.Wins.Add(context.Sequence) };
 
+#pragma warning disable SCUT4020 // The frozen logs of this store keep no places.
     [Reducer]
     public static Workshop Type(Workshop state, Typed action, ReplayContext context) =>
         state with { Notes = state.Notes.Apply(action.Edit.By(context.Source), Dot.From(context)) };
+#pragma warning restore SCUT4020
 
     [Reducer]
     public static Workshop Set(Workshop state, CatalogueSet action) => state with { Catalogue = action.Catalogue };
 }
 
-#pragma warning disable SCUT4017 // The frozen logs of this store were written without the order of the clock.
-[GossipStore(typeof(Workshop), Name = "workshop", Version = 2, StateVersion = 2)]
+[GossipStore(typeof(Workshop), Name = "workshop", Version = 2, StateVersion = 2, OrdersByClock = false)]
 public sealed partial class WorkshopStore
 {
     [StateMigration(From = 1)]
     private static Workshop Migrate(WorkshopV1 old) =>
         new(old.Access, [.. old.Titles.Select(job => new Job(job.Key, job.Value, Urgency.Minor))], [], ReplicatedText.Empty, null);
 }
-#pragma warning restore SCUT4017

@@ -29,13 +29,13 @@ public static class WorkshopLogs
     {
         await ann.DispatchAsync(new JobAdded("Mend the chair", Urgency.Critical));
         ann.Dispatch(new JobAdded("Sand", Urgency.Minor), new JobAdded("Paint", Urgency.Major));
-        ann.Dispatch(new JobAdded("Refused with its group", Urgency.Minor), new JobAdded("", Urgency.Minor));
+        ann.DispatchUnchecked(new JobAdded("Refused with its group", Urgency.Minor), new JobAdded("", Urgency.Minor));
         ann.Dispatch(state => new Typed(state.Notes.PrepareInsert(0, "Buy white paint.").ShortFor(ann.Source)));
         ann.Dispatch(state => new Typed(state.Notes.PrepareReplace(4, 5, "red").ShortFor(ann.Source)));
         await WorkshopRoom.MeetAsync(ann, ben);
         ben.Dispatch(new JobChanged(ben.State.Jobs[0].Id, "Paint twice", Trades.Wood | Trades.Paint), new JobRemoved(ben.State.Jobs[1].Id));
         ben.Dispatch(state => new Typed(state.Notes.PrepareReplace(2, 3, "y dark r").ShortFor(ben.Source)));
-        for (var lot = 0; lot < 8; lot++) ben.Dispatch(new LotDrawn());
+        for (var lot = 0; lot < 8; lot++) ben.DispatchUnchecked(new LotDrawn());
         await WorkshopRoom.MeetAsync(ann, ben);
     }
 

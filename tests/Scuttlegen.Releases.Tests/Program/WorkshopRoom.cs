@@ -12,7 +12,7 @@ namespace ReleaseProgram;
 public sealed class WorkshopRoom
 {
     private const int MostListedUpdates = 50;
-    private static readonly JsonSerializerOptions Json = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions Json = new(Sample.WholeJson) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
     private readonly InMemoryNetwork _network = new();
 
     public static Genesis CommonGenesis { get; } = Genesis.Create(PeerOf(1), "Workshop", AccessRole.Writer, new byte[Genesis.NonceSize]);

@@ -103,6 +103,13 @@ internal sealed class DeviceStorage : CrashingValues, IFeedStorage
 
     public ValueTask RecordAsync(Source self, IReadOnlyList<StoredProof> proofs, CancellationToken cancellationToken = default) => default;
 
+    public ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default) => new(result: null);
+
+    public ValueTask WriteCutAsync(
+        StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default) => default;
+
+    public ValueTask DeleteAsync(CancellationToken cancellationToken = default) => throw new NotSupportedException();
+
     public ValueTask DisposeAsync() => default;
 }
 
@@ -134,7 +141,7 @@ internal sealed class TrustingServer : IAttachmentServer
 
     private sealed class Counter(Attachment file) : AttachmentPieces(file)
     {
-        protected override Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken) =>
+        protected internal override Task FillAsync(int piece, Memory<byte> destination, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
     }
 }

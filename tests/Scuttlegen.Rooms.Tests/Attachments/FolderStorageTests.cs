@@ -1,3 +1,5 @@
+using System.Runtime.Versioning;
+
 namespace Scuttlegen.Rooms.Tests.Attachments;
 
 public sealed class FolderStorageTests : IDisposable
@@ -7,6 +9,23 @@ public sealed class FolderStorageTests : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     public void Dispose() => _folder.Delete(recursive: true);
+
+    [Fact]
+    [UnsupportedOSPlatform("windows")]
+    public async Task The_folder_of_a_host_and_all_its_files_are_private()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Files have no modes.");
+        const UnixFileMode ownerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+        var root = Path.Combine(_folder.FullName, "host");
+
+        using var rooms = await SqliteFolder.OpenAsync(root);
+        await new FolderStorage(Path.Combine(root, "files")).WriteValueAsync("mill/file/0", new byte[1], Cancel);
+
+        var files = Directory.GetFiles(root, "*", SearchOption.AllDirectories);
+        Assert.Equal(ownerOnly | UnixFileMode.UserExecute, File.GetUnixFileMode(root));
+        Assert.Contains(Path.Combine(root, "rooms.db"), files);
+        Assert.All(files, static file => Assert.Equal(ownerOnly, File.GetUnixFileMode(file)));
+    }
 
     [Fact]
     public async Task A_piece_can_be_replaced_and_deleted_while_it_is_read()

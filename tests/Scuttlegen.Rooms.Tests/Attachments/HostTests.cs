@@ -197,10 +197,10 @@ public sealed class HostTests : FileHostRig
     }
 
     [Fact]
-    public async Task With_the_preset_an_effect_learns_after_seven_days_that_a_file_does_not_come()
+    public async Task An_effect_learns_after_seven_days_that_a_file_does_not_come()
     {
         var reasons = new System.Collections.Concurrent.ConcurrentQueue<AttachmentUnavailableReason>();
-        Configure = host => host.UsePreset05().OnConfirmed<Attached>("mail", async call =>
+        Configure = host => host.OnConfirmed<Attached>("mail", async call =>
         {
             var reason = await ReadAsync(call.Action.Photo);
             reasons.Enqueue(reason);

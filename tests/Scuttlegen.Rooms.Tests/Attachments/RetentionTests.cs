@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Scuttlegen.Attachments;
 using Scuttlegen.Encryption;
@@ -84,6 +85,36 @@ public sealed class RetentionTests : FileHostRig
         await PassDaysAsync(7);
         Assert.Equal(1, CountFiles());
         await PassDaysAsync(1);
+        Assert.Empty(Directory.GetFiles(FilesFolder, "*", SearchOption.AllDirectories));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_files_of_accepted_decisions_stay_unless_the_application_lists_its_files(bool listsFiles)
+    {
+        var options = new DbContextOptionsBuilder<Ledger>().UseSqlite($"Data Source={Company.Folder}/ledger.db;Pooling=false").Options;
+        await using (var ledger = new Ledger(options)) await ledger.Database.EnsureCreatedAsync(Soon);
+        Configure = host =>
+        {
+            host.Services.AddScoped(_ => new Ledger(options));
+            host.Decide(static (Proposal<Attached, Site> photo, Ledger _) =>
+                Task.FromResult(photo.Action.Photo.Length == 1 ? photo.Reject() : photo.Accept()));
+            if (listsFiles) host.KeepAttachments<Ledger>(static (_, _, _) => Task.FromResult<IEnumerable<Attachment>>([]));
+        };
+        await StartAsync();
+        var ann = await OpenAsync("ann-phone");
+        Attachment[] accepted = [await AttachAsync(ann, Draw(2)), await AttachAsync(ann, Draw(3))];
+        foreach (var file in accepted) await DetachAsync(ann, file);
+        Assert.NotNull(await ann.DecideAsync(new Attached(await UploadAsync(ann, Draw(1)))));
+        await CloseDevicesAsync();
+        await PassDaysAsync(10);
+        Assert.Equal(listsFiles ? 0 : 2, CountFiles());
+        if (listsFiles) return;
+
+        Assert.True(await Company.Host.EraseAsync(Room, accepted[0], Soon));
+        Assert.Equal(1, CountFiles());
+        await Company.Host.DeleteAsync(Room, Soon);
         Assert.Empty(Directory.GetFiles(FilesFolder, "*", SearchOption.AllDirectories));
     }
 
@@ -251,5 +282,10 @@ public sealed class RetentionTests : FileHostRig
             foreach (var room in Company.Host.Rooms.List()) await Waiting.UntilAsync(() => room.IsDone || !room.IsQuiet);
             await new FileCollector<Site>(Company.Host, Company.Host.Parts.Files!).CollectAsync(Soon);
         }
+    }
+
+    private sealed class Ledger(DbContextOptions<Ledger> options) : DbContext(options)
+    {
+        protected override void OnModelCreating(ModelBuilder modelBuilder) => modelBuilder.AddRoomTables();
     }
 }

@@ -4,6 +4,7 @@ using Amazon.S3;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Time.Testing;
 using Scuttlegen.S3;
 using static Scuttlegen.Rooms.Tests.Company;
 
@@ -41,6 +42,33 @@ public sealed class S3ImitationTests
         await Assert.ThrowsAsync<IOException>(async () => await new S3Storage(client, "bucket").ReadValueAsync("a", Soon));
     }
 
+    [Theory]
+    [InlineData("read")]
+    [InlineData("written")]
+    [InlineData("deleted")]
+    [InlineData("listed")]
+    public async Task A_silent_bucket_fails_each_call_of_a_client_without_a_timeout(string verb)
+    {
+        var time = new FakeTimeProvider();
+        await using var server = await StartAsync(async context =>
+        {
+            await context.Request.Body.CopyToAsync(Stream.Null);
+            time.Advance(TimeSpan.FromMinutes(2));
+            await new TaskCompletionSource().Task.WaitAsync(context.RequestAborted);
+        });
+        using var client = Connect(server, timeout: null);
+        var storage = new S3Storage(client, "bucket") { Time = time };
+        var call = verb switch
+        {
+            "read" => storage.ReadValueAsync("a", Soon).AsTask(),
+            "written" => storage.WriteValueAsync("a", new byte[9], Soon).AsTask(),
+            "deleted" => storage.DeleteValueAsync("a", Soon).AsTask(),
+            _ => storage.ListKeysAsync("a", Soon).AsTask(),
+        };
+        var failure = await Assert.ThrowsAsync<IOException>(() => call.WaitAsync(Soon));
+        Assert.EndsWith($"cannot be {verb}: The server has not answered within 100 seconds.", failure.Message, StringComparison.Ordinal);
+    }
+
     private static async Task<WebApplication> StartAsync(RequestDelegate answer)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
@@ -52,15 +80,17 @@ public sealed class S3ImitationTests
     }
 
     // With credentials, a region and a mode, the client asks no other service.
-    private static AmazonS3Client Connect(WebApplication server, TimeSpan timeout) => new(
-        new BasicAWSCredentials("key", "secret"),
-        new AmazonS3Config
+    private static AmazonS3Client Connect(WebApplication server, TimeSpan? timeout)
+    {
+        var config = new AmazonS3Config
         {
             ServiceURL = server.Urls.Single(),
             AuthenticationRegion = "us-east-1",
             DefaultConfigurationMode = DefaultConfigurationMode.Standard,
             ForcePathStyle = true,
             MaxErrorRetry = 0,
-            Timeout = timeout,
-        });
+        };
+        if (timeout is not null) config.Timeout = timeout;
+        return new(new BasicAWSCredentials("key", "secret"), config);
+    }
 }

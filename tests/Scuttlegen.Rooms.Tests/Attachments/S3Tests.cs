@@ -36,6 +36,21 @@ public sealed class S3Tests(SeaweedServer server) : IClassFixture<SeaweedServer>
     }
 
     [Fact]
+    public async Task Deleting_a_value_deletes_all_its_versions_and_no_others()
+    {
+        const string Versioned = "versioned";
+        await _client.PutBucketAsync(Versioned, Soon);
+        var storage = new S3Storage(_client, Versioned);
+        await storage.WriteValueAsync("room/older", new byte[1], Soon);
+        await _client.PutBucketVersioningAsync(new() { BucketName = Versioned, VersioningConfig = new() { Status = "Enabled" } }, Soon);
+        foreach (var key in (string[])["room/1", "room/1", "room/10", "room/hidden"]) await storage.WriteValueAsync(key, new byte[1], Soon);
+        await _client.DeleteObjectAsync(Versioned, "room/hidden", Soon);
+
+        foreach (var key in (string[])["room/1", "room/older", "room/hidden", "room/none"]) await storage.DeleteValueAsync(key, Soon);
+        Assert.Equal(["room/10"], (await _client.ListVersionsAsync(Versioned, Soon)).Versions.Select(static version => version.Key));
+    }
+
+    [Fact]
     public async Task No_character_is_special_and_listings_are_ordinal_over_several_pages()
     {
         var storage = new S3Storage(_client, Bucket, "keys/");

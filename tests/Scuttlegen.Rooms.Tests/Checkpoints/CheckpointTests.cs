@@ -88,9 +88,12 @@ public sealed class CheckpointTests(PostgreSqlServer server) : IAsyncDisposable
         static object? Describe(DecidedUpdate decided) => decided.Rejection?.Reason ?? decided.Update.Action;
     }
 
-    [Fact]
-    public async Task Rejected_text_reaches_neither_a_present_member_nor_a_later_one()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Rejected_text_reaches_neither_a_present_member_nor_a_later_one(bool hasCheckpoints)
     {
+        if (!hasCheckpoints) _company.Configure = null;
         await _company.StartAsync(Room);
         await using (var bob = await VisitAsync("bob-phone"))
         {

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging;
 using Scuttlegen.Encryption;
 
@@ -143,6 +144,28 @@ public sealed class AnswerTests : HostWithClock
         await DeployAsync(script.AddTo);
         await OpenStoreAsync();
         await AssertHealthAsync("Healthy");
+    }
+
+    [Fact]
+    public async Task A_report_that_the_stored_list_lacks_is_listed_at_the_start()
+    {
+        var script = new Script("cr c");
+        await DeployAsync(script.AddTo);
+        await AcceptAsync(new Dropped(""));
+        await WhenStuckAsync(cause: "1");
+        await Host.RetryAsync(Room, Soon);
+        await WhenDoneAsync();
+        await Company.StopAsync();
+
+        // The database as 0.4.0 leaves it.
+        await using (var connection = new SqliteConnection($"Data Source={Company.Folder}/sites/rooms.db;Pooling=False"))
+        {
+            await connection.OpenAsync(Soon);
+            await connection.ExecuteAsync("DELETE FROM backlog; UPDATE room SET due = 0; UPDATE host SET build = 'answer'");
+        }
+
+        await DeployAsync(script.AddTo);
+        Assert.Contains("has left out the answer 'found'", (await WhenStuckAsync()).Problem, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -55,7 +55,7 @@ public sealed class SingleStoreTests : IDisposable
     {
         public int Writes { get; private set; }
 
-        public Task WriteAsync(Site state, long updates, bool isResumed, IServiceProvider services, CancellationToken cancellationToken) =>
+        public Task WriteAsync(Site state, ProjectionPoint point, IServiceProvider services, CancellationToken cancellationToken) =>
             Task.FromResult(++Writes);
     }
 }

@@ -200,7 +200,7 @@ public sealed class StuckWorkTests : HostWithClock
 
     private sealed class Projection(Func<(Site Site, bool IsResumed), Task> write) : IRoomProjection<Site>
     {
-        public Task WriteAsync(Site state, long updates, bool isResumed, IServiceProvider services, CancellationToken cancellationToken) =>
-            write((state, isResumed));
+        public Task WriteAsync(Site state, ProjectionPoint point, IServiceProvider services, CancellationToken cancellationToken) =>
+            write((state, point.IsResumed));
     }
 }

@@ -36,14 +36,14 @@ public sealed class RefusedDataTests(PostgreSqlServer postgres, MariaDbServer ma
     }
 
     [Fact]
-    public async Task Refused_data_stays_pending_by_default_and_is_rejected_with_the_preset()
+    public async Task Refused_data_is_rejected_by_default_and_stays_pending_without_the_option()
     {
         await CreateAsync(Engine.Sqlite);
-        await StartAsync(static rooms => Book(rooms));
+        await StartAsync(static rooms => Book(rooms).Configure(static o => o with { RejectRefusedData = false }));
         var verdict = DecideAsync(await OpenAsync("ann"), new Placed("large", 101));
         await WhenStuckAsync("DbUpdateException");
 
-        await StartAsync(static rooms => Book(rooms).UsePreset05());
+        await StartAsync(static rooms => Book(rooms));
 
         Assert.Contains("refuses its data", (await verdict)!.Detail, StringComparison.Ordinal);
     }

@@ -38,7 +38,7 @@ public sealed class RoundedKeyTests(PostgreSqlServer postgres, MariaDbServer mar
         async Task WriteAsync(IRoomProjection<int> projection, int value)
         {
             await using var own = services.CreateAsyncScope();
-            await projection.WriteAsync(value, updates: value, isResumed: false, own.ServiceProvider, Soon);
+            await projection.WriteAsync(value, new(Updates: value), own.ServiceProvider, Soon);
         }
     }
 

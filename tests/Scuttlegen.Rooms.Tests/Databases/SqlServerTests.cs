@@ -22,7 +22,7 @@ public sealed class SqlServerTests(PostgreSqlServer postgres, MariaDbServer mari
     public async Task A_decision_repeats_conflicts_at_once_waits_in_outages_and_rejects_refused_data()
     {
         await CreateAsync(Engine.Sqlite, options => options.AddInterceptors(_saboteur));
-        await StartAsync(static rooms => rooms.UsePreset05().Decide<Account, Placed, Archive>(BookAsync));
+        await StartAsync(static rooms => rooms.Decide<Account, Placed, Archive>(BookAsync));
         foreach (var number in (int[])[2601, 2627, 547, 515, 2628, 8152])
         {
             _saboteur.Fail("Vouchers", number);

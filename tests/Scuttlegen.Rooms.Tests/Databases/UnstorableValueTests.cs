@@ -68,7 +68,7 @@ public sealed class UnstorableValueTests(PostgreSqlServer postgres, MariaDbServe
     {
         await CreateAsync(Engine.Postgres);
         await ExecuteAsync("""CREATE INDEX ON "Binders" ("Room")""");
-        await StartAsync(static rooms => rooms.UsePreset05().Decide(async (Proposal<Quoted, Account> quote, Archive db) =>
+        await StartAsync(static rooms => rooms.Decide(async (Proposal<Quoted, Account> quote, Archive db) =>
         {
             await db.Database.ExecuteSqlAsync($"SELECT {quote.Action.Ends}");
             db.AddRange(new Binder(), new Binder { Room = quote.Action.Name });

@@ -173,7 +173,7 @@ public sealed class DeletionTests(PostgreSqlServer server) : DeletionRig
     {
         public bool Fails { get; set; }
 
-        public Task WriteAsync(Site state, long updates, bool isResumed, IServiceProvider services, CancellationToken cancellationToken) =>
+        public Task WriteAsync(Site state, ProjectionPoint point, IServiceProvider services, CancellationToken cancellationToken) =>
             Task.CompletedTask;
 
         public Task DeleteAsync(IServiceProvider services, CancellationToken cancellationToken) =>

@@ -33,9 +33,14 @@ public sealed partial class CopyTests : DeletionRig
         if (hasCopies) await (await FollowAsync(Device())).DisposeAsync();
         var stores = new ConcurrentBag<SiteStore>();
 
+        // If a few versions arrive ahead of the others, or a copy is declined, the earlier session's opener has seen those rooms.
+        string[] unseen = [.. Rooms.Except(_opened.Keys).Select(static room => $"FOUND {room}")];
+        Assert.NotEmpty(unseen);
+
         await using var device = await FollowAsync(Company.Device<SiteStore>(OpenAsync, "ann-laptop"));
 
-        await Waiting.UntilAsync(() => stores.SelectMany(static store => store.State.Findings).Distinct().Count() == Rooms.Length);
+        var seen = stores.SelectMany(static store => store.State.Findings).Select(static finding => finding.Text);
+        await Waiting.UntilAsync(() => !unseen.Except(seen).Any(), () => string.Join(", ", unseen.Except(seen)));
 
         async ValueTask<SiteStore> OpenAsync(Func<StoreOptions, StoreOptions> configure, CancellationToken token)
         {
@@ -79,7 +84,9 @@ public sealed partial class CopyTests : DeletionRig
     {
         await FillAsync(hasCheckpoints);
         await using (var bob = Company.Device("bob-phone")) await VisitAsync(bob, "r39", "of bob");
-        await Host.CutAsync("r38", Erasure, Soon);
+
+        // After an erasure, the host's notice would let the device open the room a moment later.
+        Assert.NotNull(await Host.CutAsync("r38", new CutOptions { OlderThan = TimeSpan.Zero }, Soon));
         for (var i = 0; i < 3; i++) await Host.DispatchAsync("r37", new Found(new string('x', 20_000)), Soon);
         await using (var online = await FollowAsync(Device()))
             await Waiting.UntilAsync(() => _opened.ContainsKey("r37"));

@@ -29,7 +29,7 @@ public sealed partial record Charged(int Id);
 public sealed partial record Placed(string Order, int Count = 1);
 
 [GossipAction, DispatchedBy(AccessRole.Owner)]
-public sealed partial record Booked(string Order, int Number);
+public sealed partial record Booked(string Order, int Number, DateTime? At = null);
 
 [GossipAction]
 public sealed partial record Remarked(string Text);

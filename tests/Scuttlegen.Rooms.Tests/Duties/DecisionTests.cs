@@ -138,7 +138,7 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
         await WhenStuckAsync("decides nothing");
         await DeployAsync(Decide);
         var remark = Host.DispatchAsync(Room, new Remarked("slips in"), Soon);
-        await Waiting.UntilAsync(() => bob.Sync.Status.Cause == SyncCause.ServerFailure && bob.Statistics.UpdatesPending == 2);
+        await Waiting.UntilAsync(() => bob.Sync.Status.Cause == SyncCause.ServerFailure && ann.Statistics.UpdatesPending == 2);
         Assert.Empty(await LinesAsync());
 
         Accidents.AfterSale = Accidents.BeforeSale = null;
@@ -160,12 +160,14 @@ public sealed class DecisionTests(PostgreSqlServer server) : AccountRig
     [InlineData("open", "Mark it [DispatchedBy(AccessRole.Owner)]")]
     [InlineData("refused", "'AccountStore.HasNumber' refuses")]
     [InlineData("commits", "must not end its transaction")]
+    [InlineData("local", "'At' is a local time")]
     public async Task A_faulty_handler_commits_nothing_and_an_operator_can_reject_its_update(string order, string report)
     {
         await DeployAsync(static rooms => rooms.Decide(static async (Proposal<Placed, Account> proposal, Warehouse db) =>
         {
             await Warehouse.DecideAsync(proposal, db);
             if (proposal.Action.Order == "commits") await db.Database.CommitTransactionAsync(Soon);
+            if (proposal.Action.Order == "local") return proposal.Accept(new Booked("a", 1, new DateTime(1, DateTimeKind.Local)));
             return proposal.Accept(proposal.Action.Order == "open" ? new Remarked("paid") : new Booked("a", Number: 0));
         }));
         var verdict = DecideAsync(await OpenAsync("ann"), new Placed(order));

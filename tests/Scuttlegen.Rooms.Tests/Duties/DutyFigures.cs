@@ -100,7 +100,7 @@ public sealed class DutyFigures(ITestOutputHelper output) : AccountRig
     {
         var clock = new Calendar();
         Time = clock;
-        await DeployAsync(static rooms => rooms.UsePreset05()
+        await DeployAsync(static rooms => rooms.Configure(static o => o with { Checkpoints = true, KeepHistory = TimeSpan.FromDays(90) })
             .Mirror<Account, Warehouse, int, Article>(static account => account.Articles, Warehouse.Articles)
             .Decide<Account, Remarked, Warehouse>(static (remark, _) => Task.FromResult(remark.Accept()))
             .Settings.CheckpointBytes = 200_000);

@@ -18,7 +18,8 @@ public sealed class HorizonTests : AccountRig
     [Fact]
     public async Task A_room_that_nobody_opens_prunes_its_log_and_its_decisions_after_the_horizon()
     {
-        await DeployAsync(static rooms => Decide(rooms.UsePreset05()).Settings.CheckpointBytes = 1 << 20);
+        await DeployAsync(static rooms => Decide(rooms)
+            .Configure(static o => o with { Checkpoints = true, KeepHistory = TimeSpan.FromDays(90) }).Settings.CheckpointBytes = 1 << 20);
         await Host.DispatchAsync(Room, new Placed("old"), Soon);
         await CloseRoomsAsync();
         await PassDaysAsync(8);

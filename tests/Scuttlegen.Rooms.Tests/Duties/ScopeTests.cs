@@ -240,7 +240,7 @@ public sealed class ScopeTests : AccountRig
 
     private sealed class Watching(Func<string, IServiceProvider, Task> see) : IRoomProjection<Account>
     {
-        public Task WriteAsync(Account state, long updates, bool isResumed, IServiceProvider services, CancellationToken token) =>
+        public Task WriteAsync(Account state, ProjectionPoint point, IServiceProvider services, CancellationToken token) =>
             see("projection", services);
 
         public Task DeleteAsync(IServiceProvider services, CancellationToken token) => see("deletion", services);

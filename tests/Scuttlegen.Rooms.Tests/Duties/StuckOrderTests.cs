@@ -10,9 +10,9 @@ public sealed class StuckOrderTests : AccountRig
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task With_checkpoints_it_holds_up_only_the_later_work_of_its_user(bool isFromDevice)
+    public async Task It_holds_up_only_the_later_work_of_its_user(bool isFromDevice)
     {
-        await DeployAsync(rooms => Decide(rooms.UsePreset05()));
+        await DeployAsync(rooms => Decide(rooms));
         var (ann, bob) = (await OpenAsync("ann"), await OpenAsync("bob"));
         var stuck = isFromDevice ? DecideAsync(ann, new Placed("bad")) : OrderAsync("bad", "ann");
         await WhenStuckAsync("No such item");
@@ -39,7 +39,7 @@ public sealed class StuckOrderTests : AccountRig
     public async Task New_orders_take_turns_with_the_retries_of_many_failed_ones()
     {
         var (attempts, isHeld) = (new ConcurrentQueue<string>(), new TaskCompletionSource());
-        await DeployAsync(rooms => rooms.UsePreset05().Decide(async (Proposal<Placed, Account> order, Warehouse db) =>
+        await DeployAsync(rooms => rooms.Decide(async (Proposal<Placed, Account> order, Warehouse db) =>
         {
             attempts.Enqueue(order.Action.Order);
             if (order.Action.Order == "hold") await isHeld.Task;

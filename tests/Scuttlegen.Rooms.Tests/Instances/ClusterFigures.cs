@@ -71,7 +71,10 @@ public sealed class ClusterFigures(ITestOutputHelper output) : IAsyncDisposable
         {
             var (key, user) = (Ed25519Key.Create(), $"user{number}");
             var set = new RoomSet<SiteStore>(
-                SiteStore.OpenAsync, _company.Address, (_, options) => options.UseEd25519(key), _ => Task.FromResult<string?>(Token(user)));
+                SiteStore.OpenAsync,
+            _company.Address,
+            (_, options) => options.UseEd25519(key).UseMemory(),
+            _ => Task.FromResult<string?>(Token(user)));
             _devices.Add(set);
             var store = (await set.OpenAsync($"site-{number / 2}", Soon)).Store;
             await store.Sync.WhenUpToDateAsync(Soon);

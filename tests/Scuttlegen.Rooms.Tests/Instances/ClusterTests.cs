@@ -1,5 +1,9 @@
 using System.Collections.Concurrent;
 using System.Net;
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans;
 using Orleans.Runtime;
@@ -345,6 +349,43 @@ public sealed class ClusterTests(PostgreSqlServer server) : IAsyncDisposable
         {
             Interlocked.Increment(ref openings);
             return SiteStore.OpenAsync(configure, token);
+        }
+    }
+
+    [Fact]
+    public async Task An_instance_greets_only_those_who_have_the_key_of_the_host()
+    {
+        await StartAsync();
+        var address = _holder.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress.Endpoint;
+        using var member = InstanceTls.CreateCertificate(_other.Host.Parts.Sign);
+
+        // Anybody can read the proof in the certificate of an instance.
+        var proof = member.Extensions.OfType<X509SubjectKeyIdentifierExtension>().Single().SubjectKeyIdentifierBytes.ToArray();
+        using var stranger = InstanceTls.CreateCertificate(_ => proof);
+
+        Assert.Equal((true, false, false), (await IsGreetedAsync(member), await IsGreetedAsync(stranger), await IsGreetedAsync(null)));
+
+        async Task<bool> IsGreetedAsync(X509Certificate2? certificate)
+        {
+            using var client = new TcpClient();
+            await client.ConnectAsync(address, Soon);
+            await using var stream = new SslStream(client.GetStream());
+            var options = new SslClientAuthenticationOptions
+            {
+                TargetHost = "any",
+                ApplicationProtocols = [new("Orleans1")],
+                ClientCertificates = certificate is null ? null : [certificate],
+                RemoteCertificateValidationCallback = static (_, theirs, _, _) => theirs?.Subject == "CN=scuttlegen-instance",
+            };
+            try
+            {
+                await stream.AuthenticateAsClientAsync(options, Soon);
+                return await stream.ReadAsync(new byte[1], Soon) > 0;
+            }
+            catch (Exception refusal) when (refusal is IOException or AuthenticationException)
+            {
+                return false;
+            }
         }
     }
 

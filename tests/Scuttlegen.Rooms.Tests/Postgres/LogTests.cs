@@ -148,6 +148,33 @@ public sealed class LogTests(PostgreSqlServer server) : IAsyncLifetime
         }
     }
 
+    [Fact]
+    public async Task The_stored_note_of_an_earlier_cut_hides_no_batch()
+    {
+        await using var log = await OpenAsync(_database, "mill", epoch: 1);
+        await log.AppendAsync([Batch(1), Batch(2), Batch(3)], Company.Soon);
+        var cut = new StoredCut(new byte[1], new byte[1], [new CoveredPart(Author, 3, 1, new byte[32], false)]);
+        await log.WriteCutAsync(cut, new Dictionary<Source, ulong>(), Company.Soon);
+
+        // 0.3.0 has replaced the cut by one that covers less, and has left the note.
+        await RunSqlAsync(_address, "UPDATE scuttlegen.cut SET sequences = '{1}'");
+        Assert.Equal(2, await log.ReadAfterCutAsync(Company.Soon).CountAsync(Company.Soon));
+    }
+
+    [Fact]
+    public async Task The_stored_place_of_a_saved_state_is_not_trusted_if_its_last_batch_is_gone()
+    {
+        await using var log = await OpenAsync(_database, "mill", epoch: 1);
+        await log.AppendAsync([Batch(1), Batch(2), Batch(3)], Company.Soon);
+        var state = new byte[1];
+        await log.NoteEndAsync(state, end: 3, Company.Soon);
+        Assert.Equal(3, await log.FindEndAsync(state, Company.Soon));
+
+        // 0.3.0 has deleted batches, has used one of their numbers again, and has left the note.
+        await RunSqlAsync(_address, "DELETE FROM scuttlegen.batch WHERE number < 3; UPDATE scuttlegen.batch SET number = 1");
+        Assert.Null(await log.FindEndAsync(state, Company.Soon));
+    }
+
     private static StoredBatch Batch(byte sequence) => new(Author, 0, new byte[] { 0x82, sequence, 1 }, new byte[10], default);
 
     private static async Task<PostgresLog> OpenAsync(PostgresDatabase database, string room, long epoch)

@@ -55,7 +55,7 @@ internal sealed class ShopDatabase : IAsyncDisposable
         await using var scope = _services.CreateAsyncScope();
         try
         {
-            await _projection.WriteAsync(rows, ++Updates, isResumed: false, scope.ServiceProvider, TestContext.Current.CancellationToken);
+            await _projection.WriteAsync(rows, new(++Updates), scope.ServiceProvider, TestContext.Current.CancellationToken);
             return null;
         }
         catch (IncompleteProjectionException incomplete)

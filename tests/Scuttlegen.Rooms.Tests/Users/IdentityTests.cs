@@ -35,6 +35,7 @@ public sealed class IdentityTests : IAsyncLifetime
             application.MapRooms<Site>("/sites").RequireAuthorization();
             application.MapGet("/in", static async (SignInManager<IdentityUser> signIns) =>
                 await signIns.SignInAsync((await signIns.UserManager.FindByIdAsync("17"))!, isPersistent: true));
+            application.MapGet("/out", static (SignInManager<IdentityUser> signIns) => signIns.SignOutAsync());
         };
         await _company.StartAsync("harbour");
         await using var scope = _company.Services.CreateAsyncScope();
@@ -45,6 +46,17 @@ public sealed class IdentityTests : IAsyncLifetime
     }
 
     public ValueTask DisposeAsync() => _company.DisposeAsync();
+
+    [Fact]
+    public async Task Signing_out_ends_the_connection_until_the_next_sign_in()
+    {
+        await using var device = Device("laptop");
+        var store = (await device.OpenAsync("harbour", Soon)).Store;
+        await VisitAsync("out");
+        await store.ShowsAsync(SyncPhase.SignedOut);
+        await VisitAsync("in");
+        await store.ShowsAsync(SyncPhase.UpToDate);
+    }
 
     [Theory]
     [InlineData(true)]

@@ -12,7 +12,11 @@ public sealed class CheckpointTests
     private static readonly StoreOptions OfHost = OfDevice with
     {
         IsAuthority = true,
-        Hosting = new StoreHosting { Checkpoints = new() { LeastTailBytes = 20_000, Pause = TimeSpan.FromSeconds(5) } },
+        Hosting = new StoreHosting
+        {
+            SendsOnlyConfirmations = true,
+            Checkpoints = new() { LeastTailBytes = 20_000, Pause = TimeSpan.FromSeconds(5) },
+        },
     };
 
     private readonly Random _random = new(1);

@@ -33,6 +33,7 @@ public sealed class HostHeartbeatTests
     public void A_room_without_devices_rests_until(string cause)
     {
         _lab.Cut(_host, _device);
+        _host.Replica.Disconnected();
         Run(90);
         Assert.InRange((_host.Replica.NextDeadline - _lab.Now).TotalSeconds, 10, 20);
 
@@ -42,6 +43,23 @@ public sealed class HostHeartbeatTests
         else _host.Replica.ReachesEveryPeer = true;
         Run(2);
         Assert.InRange((_host.Replica.NextDeadline - _lab.Now).TotalSeconds, -1, 1);
+    }
+
+    [Theory]
+    [InlineData(AccessRole.Reader)]
+    [InlineData(AccessRole.Writer)]
+    public void A_device_in_an_idle_room_hears_the_host_for_minutes(AccessRole role)
+    {
+        // Of a reader's frames, a room takes only those that ask.
+        _lab.Loses = frame => role == AccessRole.Reader && IsOfDevice(frame) && GossipFrame.UseOf(frame) == GossipFrameUse.Tells;
+        for (var second = 0; second < 600; second++)
+        {
+            Run(1);
+            Assert.InRange((_host.Replica.NextDeadline - _lab.Now).TotalSeconds, -1, 1);
+        }
+
+        Assert.Equal(role == AccessRole.Reader ? 0 : 1, _host.Replica.Members.Count);
+        Assert.Equal((1, 0), (_device.Replica.Members.Count, _device.Count<PeerLeft>()));
     }
 
     [Fact]
@@ -113,11 +131,16 @@ public sealed class HostHeartbeatTests
         return _sentByDevice.Count(static type => type == MessageType.Heartbeat);
     }
 
-    private void Note(byte[] frame)
+    private static bool IsOfDevice(byte[] frame)
     {
         var reader = new CborReader(frame);
         reader.ReadArrayHeader();
         reader.SkipValues(2);
-        if (reader.ReadSource() == Lab.SourceOf(2)) _sentByDevice.Add(reader.ReadUInt32());
+        return reader.ReadSource() == Lab.SourceOf(2);
+    }
+
+    private void Note(byte[] frame)
+    {
+        if (IsOfDevice(frame)) _sentByDevice.Add(SentFrame.TypeOf(frame));
     }
 }

@@ -13,31 +13,30 @@ public sealed class ArchivedStatusTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _archive.DisposeAsync();
 
     [Fact]
-    public async Task A_muted_peer_and_the_others_are_stalled_until_it_restamps()
+    public async Task A_muted_peer_and_the_others_are_stalled_until_its_clock_is_right()
     {
         var clock = new RunningClock();
         await using var office = await OpenAsync();
         await using var box = await OpenAsync(o => o with { TimeProvider = clock });
         clock.DaysAhead = 365;
         box.Dispatch(new Noted("early"));
-        clock.DaysAhead = 0;
         await ShowsAsync(box, static status => status is { Phase: SyncPhase.Stalled, Cause: SyncCause.Clock, PendingCount: 0 });
         await ShowsAsync(office, status => status.Detail.Contains($"{box.Source:S}", StringComparison.Ordinal));
 
         Assert.False(box.Sync.Status.EndsWaits);
 
-        Assert.Equal(1, await box.Sync.RestampAsync(Cancel));
+        clock.DaysAhead = 0;
         await Eventually.Holds(() => office.State.Notes.Count == 1);
         foreach (var store in (LedgerStore[])[box, office])
             await ShowsAsync(store, status => status is { Phase: SyncPhase.UpToDate, PendingCount: 0 } && store.Health.Problems.IsEmpty);
     }
 
     [Fact]
-    public async Task A_peer_that_requires_the_archive_is_offline_behind_a_dead_uplink()
+    public async Task A_peer_with_an_archive_is_offline_behind_a_dead_uplink()
     {
         _archive.IsDown = true;
-        await using var neighbour = await OpenAsync();
-        await using var box = await OpenAsync(static o => o with { SyncRequiresArchive = true });
+        await using var neighbour = await OpenAsync(static o => o with { SyncRequiresArchive = false });
+        await using var box = await OpenAsync();
         box.Dispatch(new Noted("mine"));
         await neighbour.Sync.WhenUpToDateAsync(Cancel);
         neighbour.Dispatch(new Noted("theirs"));
@@ -52,6 +51,23 @@ public sealed class ArchivedStatusTests : IAsyncDisposable
         _archive.IsDown = true;
         box.Dispatch(new Noted("later"));
         await ShowsAsync(box, static status => status is { Phase: SyncPhase.Offline, PendingCount: 1, HasSynced: true });
+    }
+
+    [Fact]
+    public async Task An_update_that_only_a_peer_had_confirmed_is_pending_once_the_archive_counts()
+    {
+        _archive.IsDown = true;
+        var disk = new InMemoryFeedStorage();
+        await using var neighbour = await OpenAsync();
+        await using (var before = await OpenAsync(o => o with { StorageFactory = _ => disk, SyncRequiresArchive = false }))
+        {
+            before.Dispatch(new Noted("mine"));
+            await before.Sync.WhenUpToDateAsync(Cancel);
+        }
+
+        await using var box = await OpenAsync(o => o with { StorageFactory = _ => disk });
+
+        Assert.Equal(1, box.Sync.Status.PendingCount);
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed class ClosingWithoutArchiveTests
     [InlineData(false, false, "[1143]")]
     [InlineData(true, false, "[1126]")]
     [InlineData(false, true, "[1133]")]
-    [InlineData(true, true, "[1133]")]
+    [InlineData(true, true, "[1126]")]
     public async Task One_warning_says_that_updates_were_left_behind(bool hasDisk, bool hasPeer, string expected)
     {
         Assert.Equal([expected], await RunAsync(hasDisk, hasPeer, isDown: true, writes: true));
@@ -35,7 +35,7 @@ public sealed class ClosingWithoutArchiveTests
         await using (var store = await LedgerStore.OpenAsync(o => Connect(hasDisk ? WithDisk(o) : o) with { LoggerFactory = log }))
         {
             if (writes) await store.DispatchAsync(new Added(1), Cancel);
-            if (hasPeer) await store.Sync.WhenUpToDateAsync(Cancel);
+            if (peer is not null) await Eventually.Holds(() => store.Peers.Length == 1 && peer.History.Count == store.History.Count);
             await Eventually.Holds(() => store.Health.ArchiveFailure is not null == isDown);
         }
 

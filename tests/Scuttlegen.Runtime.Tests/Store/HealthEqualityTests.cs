@@ -63,6 +63,8 @@ public sealed class HealthEqualityTests
         {
             write.SetResult();
         }
+
+        if (problem == "the disk has failed") await Assert.ThrowsAsync<StoreFaultedException>(() => store.DisposeAsync().AsTask());
     }
 
     private static object? SampleOf(PropertyInfo property) => Array.Find<object>(

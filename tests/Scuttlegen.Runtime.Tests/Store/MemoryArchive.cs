@@ -29,6 +29,8 @@ internal sealed class MemoryArchive : IArchive
 
     public int Reads => _shared.Reads;
 
+    public TimeProvider? Clock { get => _shared.Clock; init => _shared.Clock = value; }
+
     /// <summary>The looks of one peer.</summary>
     public int Looks { get; private set; }
 
@@ -70,7 +72,12 @@ internal sealed class MemoryArchive : IArchive
         lock (_shared)
         {
             var ends = Infos.Reverse().DistinctBy(static entry => entry.Source);
-            return new ArchiveContent(_shared.Position, [.. ends]) { Cut = _shared.Cut, MayHaveGaps = MayHaveGaps };
+            return new ArchiveContent(_shared.Position, [.. ends])
+            {
+                Cut = _shared.Cut,
+                MayHaveGaps = MayHaveGaps,
+                Time = _shared.Clock?.GetUtcNow(),
+            };
         }
     }
 
@@ -136,6 +143,8 @@ internal sealed class MemoryArchive : IArchive
 
     private sealed class Content
     {
+        public TimeProvider? Clock { get; set; }
+
         public bool IsDown { get; set; }
 
         public string Outage { get; set; } = "The uplink is cut.";

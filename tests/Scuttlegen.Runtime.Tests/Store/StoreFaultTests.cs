@@ -8,10 +8,8 @@ public class StoreFaultTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>A storage whose appends wait, or fail, as the test says.</summary>
-    private sealed class Gated : IFeedStorage
+    private sealed class Gated : ForwardingStorage
     {
-        private readonly InMemoryFeedStorage _inner = new();
-
         public TaskCompletionSource Gate { get; set; } = Opened();
 
         public int Appends { get; private set; }
@@ -23,32 +21,12 @@ public class StoreFaultTests
             return gate;
         }
 
-        public ValueTask<Source> OpenAsync(StoreId store, CancellationToken cancellationToken = default) =>
-            _inner.OpenAsync(store, cancellationToken);
-
-        public ValueTask<int> BeginReplayAsync(CancellationToken cancellationToken = default) => _inner.BeginReplayAsync(cancellationToken);
-
-        public ValueTask EndReplayAsync(CancellationToken cancellationToken = default) => _inner.EndReplayAsync(cancellationToken);
-
-        public async IAsyncEnumerable<StoredBatch> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
-        {
-            await foreach (var batch in _inner.ReadAsync(cancellationToken)) yield return batch;
-        }
-
-        public ValueTask<IReadOnlyList<StoredProof>> ReadProofsAsync(CancellationToken cancellationToken = default) =>
-            _inner.ReadProofsAsync(cancellationToken);
-
-        public ValueTask RecordAsync(Source self, IReadOnlyList<StoredProof> proofs, CancellationToken cancellationToken = default) =>
-            _inner.RecordAsync(self, proofs, cancellationToken);
-
-        public async ValueTask AppendAsync(IReadOnlyList<StoredBatch> batches, CancellationToken cancellationToken = default)
+        public override async ValueTask AppendAsync(IReadOnlyList<StoredBatch> batches, CancellationToken cancellationToken = default)
         {
             Appends++;
             await Gate.Task.WaitAsync(cancellationToken);
-            await _inner.AppendAsync(batches, cancellationToken);
+            await Inner.AppendAsync(batches, cancellationToken);
         }
-
-        public ValueTask DisposeAsync() => _inner.DisposeAsync();
     }
 
     [Fact]
@@ -83,6 +61,7 @@ public class StoreFaultTests
         store.Dispatch(new Noted("cannot be stored"));
         Assert.IsType<IOException>(
             (await Assert.ThrowsAsync<StoreFaultedException>(() => signing.WaitAsync(TimeSpan.FromSeconds(30), Cancel))).InnerException);
+        await Assert.ThrowsAsync<StoreFaultedException>(() => store.DisposeAsync().AsTask());
     }
 
     /// <summary>
@@ -190,6 +169,7 @@ public class StoreFaultTests
             lock (events) return events.OfType<AppendFailed>().Any() && events.OfType<StoreFaulted>().Any();
         });
         lock (events) Assert.Contains(alsoLost, events.OfType<AppendFailed>().Single().Stamps);
+        await Assert.ThrowsAsync<StoreFaultedException>(() => store.DisposeAsync().AsTask());
     }
 
     [Fact]

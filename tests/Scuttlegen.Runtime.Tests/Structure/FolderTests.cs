@@ -38,7 +38,7 @@ public sealed class FolderTests
         ["Tables"] = ["Actions", "Generated", "Ids", "Wire"],
         ["Binding"] = ["Tables"],
         ["Divergence"] = ["Events", "Feeds", "Generated", "History", "Ids", "Jobs", "Modules", "Values", "Wire"],
-        ["Access"] = ["History", "Ids", "Wire"],
+        ["Access"] = ["Generated", "History", "Ids", "Wire"],
         ["Upgrades"] = ["Access", "Actions", "Cuts", "Divergence", "Encryption", "Events", "Generated", "History", "Ids", "Output", "Wire"],
         ["Order"] =
         [

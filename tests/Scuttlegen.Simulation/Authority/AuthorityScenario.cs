@@ -68,7 +68,11 @@ internal sealed class AuthorityScenario : IScenario
         if (_isSigned && _withCuts && reachHost && seed % 3 != 1)
         {
             _world.See("a host with checkpoints");
-            _hosting = new StoreHosting { Checkpoints = new() { LeastTailBytes = 1500, Pause = TimeSpan.FromMilliseconds(300) } };
+            _hosting = new StoreHosting
+            {
+                SendsOnlyConfirmations = true,
+                Checkpoints = new() { LeastTailBytes = 1500, Pause = TimeSpan.FromMilliseconds(300) },
+            };
         }
 
         if (hasRelay) AddRelay();

@@ -5,7 +5,7 @@ public class AuthorityTests
     private static readonly Lazy<(IReadOnlyCollection<string> Failures, HashSet<string> Seen)> Outcome = new(static () =>
     {
         var seen = new HashSet<string>();
-        return (Runs.RunAll(0, QuickRun.Shorten(60), Extras.Authority, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)), seen);
+        return (Runs.RunAll(0, QuickRun.IsOn ? 6 : 60, Extras.Authority, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)), seen);
     });
 
     [Fact]
@@ -16,7 +16,7 @@ public class AuthorityTests
     {
         var seen = new HashSet<string>();
         var extras = Extras.Authority | Extras.Unloading;
-        Assert.Empty(Runs.RunAll(0, QuickRun.Shorten(60), extras, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)));
+        Assert.Empty(Runs.RunAll(0, QuickRun.IsOn ? 6 : 60, extras, (_, scenario) => seen.UnionWith(scenario.Seen.Keys)));
         if (!QuickRun.IsOn) Assert.Contains("confirmed updates unloaded", seen);
     }
 

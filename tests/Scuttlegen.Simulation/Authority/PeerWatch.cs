@@ -74,7 +74,7 @@ internal sealed class PeerWatch
     public void DispatchLocal()
     {
         if (Order is null) return;
-        _peer.Replica.Dispatch(_peer.Table.Kinds.Length, "a view", wallClock: 0);
+        _peer.Replica.DispatchUnchecked(_peer.Table.Kinds.Length, "a view", wallClock: 0);
         _views++;
         _world.See("a local action");
     }

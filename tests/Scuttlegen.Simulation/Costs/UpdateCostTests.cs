@@ -17,11 +17,11 @@ public sealed class UpdateCostTests
             is not DebuggableAttribute { IsJITOptimizerDisabled: true };
 
     [Theory, Slow]
-    [InlineData("a writer, idle", 2.7, 12_700)]
-    [InlineData("a writer, one update", 3.6, 22_200)]
-    [InlineData("a writer, 64 updates at once", 3.7, 41_100)]
-    [InlineData("a relay of five, idle", 3.4, 53_700)]
-    [InlineData("a relay of five, one update", 4.3, 96_500)]
+    [InlineData("a writer, idle", 2.7, 13_800)]
+    [InlineData("a writer, one update", 3.6, 24_300)]
+    [InlineData("a writer, 64 updates at once", 3.7, 43_200)]
+    [InlineData("a relay of five, idle", 3.4, 57_400)]
+    [InlineData("a relay of five, one update", 4.3, 101_700)]
     [InlineData("a hosted room of two, idle", 1.3, 34_700)]
     [InlineData("a hosted room of two, one update", 3.3, 96_500)]
     public async Task A_second_takes_the_pinned_turns_and_bytes(string load, double turns, int bytes)

@@ -54,7 +54,7 @@ internal sealed class BackOffice(Action<string> fail)
         Done.Add(call.Key);
     }
 
-    public IRoomProjection<TState> Project<TState>(string room, Func<TState, ImmutableList<int>> ordersOf, SimulatedProcess caller) =>
+    internal IRoomProjection<TState> Project<TState>(string room, Func<TState, ImmutableList<int>> ordersOf, SimulatedProcess caller) =>
         new Projection<TState>(async (state, updates, isResumed) =>
         {
             await CallAsync(Table, caller);
@@ -66,7 +66,7 @@ internal sealed class BackOffice(Action<string> fail)
 
     private sealed class Projection<TState>(Func<TState, long, bool, Task> write) : IRoomProjection<TState>
     {
-        public Task WriteAsync(TState state, long updates, bool isResumed, IServiceProvider services, CancellationToken token) =>
-            write(state, updates, isResumed);
+        public Task WriteAsync(TState state, ProjectionPoint point, IServiceProvider services, CancellationToken token) =>
+            write(state, point.Updates, point.IsResumed);
     }
 }

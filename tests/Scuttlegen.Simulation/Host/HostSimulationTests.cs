@@ -44,7 +44,7 @@ public sealed class HostSimulationTests
         [
             "a crash", "a frozen host", "a commit without an answer", "a stale claim", "an unlogged decision", "a reason",
             "an order beside a broken one", "a skipped fee", "a restore beside the database", "a missed decision", "an accepted undo",
-            "a first sync", "a half-read order", "an undo on an older device", "a horizon",
+            "a first sync", "a half-read order", "an undo on an older device",
             "a normalized edit", "a row outside of the query", "an unsaved edit", "a returned cut", "a shared refresh",
         ];
         Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
@@ -80,8 +80,8 @@ public sealed class HostSimulationTests
             147210000, // A frozen instance opens a room after its successor has.
             1230000607, // A superseded opening writes only local values.
             1230000705,
-            1350100042, // A fatal update is reported beside failed entries.
-            1350100140,
+            1350100042, // A rival cut deletes an order, but not its undo. Orders return whose decisions are erased.
+            1350100140, // A fatal update is reported beside failed entries.
             1350100527,
             1450100266, // A snapshot covers a rejected update that is in no feed.
             1760100679, // A room with an open report is deleted and restored.
@@ -89,17 +89,21 @@ public sealed class HostSimulationTests
             398311137, // A build without handlers accepts an order directly after a decision whose content is erased.
             120, // A build without handlers takes the position of an unlogged decision.
             142, // A lost cut returns, and replaces the chain with a scheduled decision.
-        ]);
+        ],
+        "a horizon");
 
     [Fact]
     [Slow]
     public async Task A_seed_repeats_its_run_in_another_process() =>
-        Assert.Equal(await RunAsync("--seeds", "3", "--trace"), await RunAsync("--seeds", "3", "--trace"));
+        Assert.Equal(await TraceAsync(), await TraceAsync());
 
-    private static async Task AssertPassAsync(string mode, int[] seeds)
+    private static Task<string> TraceAsync() => RunAsync("--seeds", $"{QuickRun.Shorten(3)}", "--trace");
+
+    private static async Task AssertPassAsync(string mode, int[] seeds, params string[] faults)
     {
         var report = await RunAsync(mode, "--pinned", string.Join(',', seeds));
         Assert.Contains($"{seeds.Length} seeds passed", report, StringComparison.Ordinal);
+        Assert.All(faults, fault => Assert.Contains($" x {fault}{Environment.NewLine}", report, StringComparison.Ordinal));
     }
 
     private static Task<string> RunAsync(params string[] options) =>

@@ -26,7 +26,7 @@ internal sealed record LogContent(Source Self)
 
 /// <summary>A process's access to a log. A write takes time before and after it is durable, and the process may die in both.</summary>
 internal sealed class LogFile(StrongBox<LogContent> file, Func<Task> work)
-    : IFeedStorage, ICutStorage, IKeyValueStorage, ISavedStates, ICopyAware, IBatchLookup
+    : IFeedStorage, ISavedStates, ICopyAware, IBatchLookup
 {
     private LogContent Content => file.Value!;
 
@@ -105,6 +105,9 @@ internal sealed class LogFile(StrongBox<LogContent> file, Func<Task> work)
 
     public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken) =>
         WriteAsync(log => log with { Values = log.Values.Remove(key) });
+
+    // The simulated hosts and devices delete their files themselves.
+    public ValueTask DeleteAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
 
     public ValueTask DisposeAsync() => default;
 

@@ -52,6 +52,8 @@ internal sealed class SimulatedProcess(World world, string name) : TimeProvider,
 
     public StoreOptions Configure(StoreOptions options) => options.UseSigner(_ => new TestSigner(KeyOf(name))) with
     {
+        NeedsNoOwner = true,
+        NeedsNoStorage = true,
         TimeProvider = this,
         LoggerFactory = this,
         Random = new Random(world.Random.Next()),

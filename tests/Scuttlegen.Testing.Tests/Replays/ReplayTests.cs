@@ -144,7 +144,8 @@ public sealed class ReplayTests : IDisposable
         Record<TillStore>();
         var network = new InMemoryNetwork();
         var other = new StoreOptions().UseSqlite($"{Log}.other");
-        await using (var offline = await TillStore.OpenAsync(_ => other, Cancel)) offline.Dispatch(new Sold(50));
+        var earlier = other with { TimeProvider = new Scuttlegen.Tests.RunningClock { Date = DateTimeOffset.UnixEpoch } };
+        await using (var offline = await TillStore.OpenAsync(_ => earlier, Cancel)) offline.Dispatch(new Sold(50));
         await using (await TillStore.OpenAsync(_ => Connect(other), Cancel))
         {
             await using var store = await TillStore.OpenAsync(o => Connect(o).UseSqlite(Log), Cancel);

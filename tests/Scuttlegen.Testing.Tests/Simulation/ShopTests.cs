@@ -24,7 +24,7 @@ public sealed class ShopTests
         var network = new SimulatedNetwork<ShopStore, Shop>(peers: 1);
         var second = network.AddPeer<SecondShopStore, Shop>();
         network.Dispatch(second, new Bought(50));
-        network.Dispatch(0, new Bought(20));
+        Assert.Throws<ActionRefusedException>(() => network.Dispatch(0, new Bought(20)));
         network.Settle();
         Assert.Equal(50, network[0].Sold);
     }

@@ -17,6 +17,7 @@ public sealed partial class SimulateTests(ITestOutputHelper output)
         [
             "a clock that jumps", "a crash", "a disk restored from a backup", "a frame into a cut connection", "a frame sent twice",
             "a lost frame", "a peer disconnected", "a slow disk", "a write that a crash cut short", "an action dispatched",
+            "an action refused before it was logged",
         ];
         Assert.Equal(expected, result.Events.Keys);
     }

@@ -17,5 +17,5 @@ public static class BoardReducers
     public static Board Add(Board state, CardAdded action) => new(state.Cards.Add(action.Text));
 }
 
-[GossipStore(typeof(Board), StateVersion = 1)]
+[GossipStore(typeof(Board), StateVersion = 1, OrdersByClock = true)]
 public sealed partial class BoardStore;

@@ -22,7 +22,7 @@ internal sealed partial class PageSettings(Uri address)
         return await BoardStore.OpenAsync(o =>
         {
             o = o.UseIndexedDb("board");
-            o = key is null ? o.AllowUnsigned() : o.UseBrowserKey(key);
+            o = key is null ? o.AllowUnsigned() : o.UseBrowserKey(key).WithoutOwner();
             if (roomKeys is not null) o = o.UseBrowserRoomKeys(roomKeys);
             AddGenesis(ref o);
             AddLog(ref o);

@@ -9,14 +9,14 @@ const int SalesPerPeer = 300;
 var limit = TimeSpan.FromMinutes(10);
 if (args is ["--dial", var hub, var count, var log])
 {
-    await using var peer = await TillStore.OpenAsync(o => o.UseEd25519().UseSqlite(log).UseTcp(dial: [hub]));
+    await using var peer = await TillStore.OpenAsync(o => o.UseEd25519().WithoutOwner().UseSqlite(log).UseTcp(dial: [hub]));
     Console.WriteLine(await SellAsync(peer, int.Parse(count, CultureInfo.InvariantCulture)));
     await Console.In.ReadToEndAsync();
     return 0;
 }
 
 var (address, folder) = ($"127.0.0.1:{Ports.Reserve()}", Directory.CreateTempSubdirectory("scuttlegen-platforms-"));
-await using var store = await TillStore.OpenAsync(o => o.UseEd25519().UseTcp(listen: address));
+await using var store = await TillStore.OpenAsync(o => o.UseEd25519().WithoutOwner().UseMemory().UseTcp(listen: address));
 var peers = Array.ConvertAll(args, Start);
 try
 {

@@ -1,7 +1,7 @@
 namespace Scuttlegen.Tests;
 
 /// <summary>
-/// What <c>./test.sh</c> without arguments leaves out or shortens. It sets <c>SCUTTLEGEN_QUICK=1</c>. Without that, all tests run in full.
+/// Says how much a test does. <c>./test.sh</c> without arguments sets <c>SCUTTLEGEN_QUICK=1</c>, which skips or shortens slow tests.
 /// </summary>
 internal static class QuickRun
 {
@@ -11,6 +11,9 @@ internal static class QuickRun
     /// <param name="reason">Continues "tests that", such as "need Chromium".</param>
     public static void LeaveOut(string reason) => Assert.SkipWhen(IsOn, $"The quick run leaves out tests that {reason}.");
 
-    /// <summary>A number of seeds or random inputs. A quick run takes a tenth, rounded up.</summary>
-    public static int Shorten(int count) => IsOn ? (count + 9) / 10 : count;
+    /// <summary>Whether <c>SCUTTLEGEN_LONG=1</c> asks for all seeds, as before a release.</summary>
+    public static bool IsLong { get; } = Environment.GetEnvironmentVariable("SCUTTLEGEN_LONG") == "1";
+
+    /// <summary>A number of seeds or random inputs for a long run. The suite takes a third, and a quick run a tenth, rounded up.</summary>
+    public static int Shorten(int count) => IsLong ? count : IsOn ? (count + 9) / 10 : (count + 2) / 3;
 }

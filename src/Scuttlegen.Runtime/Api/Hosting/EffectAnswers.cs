@@ -122,7 +122,7 @@ internal sealed class EffectAnswers<TState>(FinalLog<TState> log, Lease lease)
 
     private async Task<UnappliedCause?> DispatchAsync(ActionGroup answer, CancellationToken cancellationToken)
     {
-        var stamp = await Driver.DispatchJoinedAsync(answer, cancellationToken).ConfigureAwait(false);
+        var stamp = await Driver.DispatchAsync(answer, cancellationToken).ConfigureAwait(false);
         return await log.Sync.WhenConfirmedAsync(stamp, cancellationToken).ConfigureAwait(false);
     }
 

@@ -23,7 +23,9 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
 
     public ReplicaAccess<TState> Access => driver.Access;
 
-    public HostEncoder<TState> NewEncoder() => new(Table);
+    public HostEncoder<TState> NewEncoder(bool areValuesNew = false) => new(Table, areValuesNew);
+
+    public StoreId StoreId => driver.StoreId;
 
     public StoreSync Sync => sync;
 
@@ -102,12 +104,16 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
     {
         var update = new ActionGroup(Kinds.Join(actions).Parts) { Tag = new(User: alias) };
         if (Mirrors is { } mirrors) await mirrors.CatchUpAsync(update, cancellationToken).ConfigureAwait(false);
-        return await driver.DispatchJoinedAsync(update, cancellationToken).ConfigureAwait(false);
+        return await driver.DispatchAsync(update, cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>Dispatches one update in a room without an authority, unless it would change nothing. Then returns the cause.</summary>
-    public Task<UnappliedCause?> TryDispatchAsync(IEnumerable<IGossipAction> actions, byte[]? alias, CancellationToken cancellationToken) =>
-        CheckedDispatch.RunAsync(driver, new ActionGroup(Kinds.Join(actions).Parts) { Tag = new(User: alias) }, cancellationToken);
+    public async Task<UnappliedCause?> TryDispatchAsync(
+        IEnumerable<IGossipAction> actions, byte[]? alias, CancellationToken cancellationToken)
+    {
+        var update = new ActionGroup(Kinds.Join(actions).Parts) { Tag = new(User: alias) };
+        return (await driver.WriteAsync(update, mustTakeEffect: true, cancellationToken).ConfigureAwait(false)).Refusal;
+    }
 
     /// <summary>Calls a function that asks the store. Returns <see langword="null"/> if a reducer keeps it locked for too long.</summary>
     public T? TryAsk<T>(TimeSpan timeout, Func<T> ask)
@@ -147,6 +153,10 @@ internal sealed class FinalLog<TState>(StoreDriver<TState> driver, StoreSync syn
             return found;
         }
     }
+
+    /// <inheritdoc cref="ConfirmationChain.HasPassedWithout"/>
+    public bool HasPassedWithout(long updates, Predicate<UInt128> fits) =>
+        Access.Read(replica => replica.Order?.Chain.HasPassedWithout((ulong)updates, fits) == true);
 
     /// <summary>When the first update after a lease was decided; <see langword="null"/> if the lease is at the end.</summary>
     public DateTimeOffset? FindOldestAfter(Lease lease) => Read<DateTimeOffset?>(authority =>

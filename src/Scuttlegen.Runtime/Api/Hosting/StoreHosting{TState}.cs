@@ -11,14 +11,12 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
 {
     public Module?[] CreateModules(Replica<TState> replica, IBatchLookup storage, ILogger logger) =>
     [
-        Checkpoints is null ? null : new PageServer(replica.Context, replica.Parts.Feeds, storage, logger),
+        SendsOnlyConfirmations ? new PageServer(replica.Context, replica.Parts.Feeds, storage, logger) : null,
         Limits is null ? null : new HostedRoomUnloader<TState>(replica, storage, Limits.MaxLoadedBytes),
     ];
 
     public async Task<Leases> PrepareAsync(Replica<TState> replica, IFeedStorage storage, CancellationToken cancellationToken)
     {
-        var values = storage as IKeyValueStorage
-            ?? throw new InvalidOperationException($"The storage of a host must implement {nameof(IKeyValueStorage)}.");
         if (replica.Order is null && !Effects.IsEmpty)
         {
             throw new InvalidOperationException(
@@ -28,7 +26,7 @@ internal sealed record StoreHosting<TState>(Action<FinalLog<TState>> Opened) : S
 
         // The answer must be that of the moment of deciding. A device may be removed while the authority is paused.
         replica.Order?.MayConfirm = author => replica.Authority?.Pause.FindReason() is null && MayConfirm(author);
-        var leases = await Leases.ReadAsync(values, Effects, cancellationToken).ConfigureAwait(false);
+        var leases = await Leases.ReadAsync(storage, Effects, cancellationToken).ConfigureAwait(false);
         replica.Order?.Leased = leases.Stored;
         return leases;
     }

@@ -8,6 +8,9 @@ namespace Scuttlegen;
 /// <param name="logger">Gets a message if the flush fails.</param>
 internal sealed class ExitFlush<TState>(StoreDriver<TState> driver, Action afterFlush, ILogger logger) : IStoreService, IFlushedAtExit
 {
+    // In real time, because a test's fake clock does not advance now.
+    public Task<bool> WaitForStorageAsync() => driver.LastUpdates.WaitUntilDurableAsync(TimeProvider.System);
+
     public async Task FlushAtExitAsync()
     {
         await ClosingStep.RunAsync(FlushUnlessStoppedAsync, logger, CancellationToken.None).ConfigureAwait(false);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Scuttlegen.Runtime;
 
@@ -7,8 +6,7 @@ namespace Scuttlegen.Runtime;
 /// The history of a store at one moment, for tools that do not know the type of the state. The place of an update is its index in the
 /// history, from 0. An inspection caches some of the states that it has computed, so use it on one thread at a time.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class HistoryInspection
+internal abstract class HistoryInspection
 {
     private protected HistoryInspection()
     {
@@ -144,8 +142,7 @@ public abstract class HistoryInspection
 /// The values that tools cannot read from the bytes alone, because <see cref="StoreInspection.Contract"/> does not describe them: objects
 /// whose types have codecs of their own, and enums, whose names the contract lacks. The key is the position of the value's first byte.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record EncodedValue(ReadOnlyMemory<byte> Bytes, IReadOnlyDictionary<int, object> Objects)
+internal sealed record EncodedValue(ReadOnlyMemory<byte> Bytes, IReadOnlyDictionary<int, object> Objects)
 {
     /// <summary>The local slices of a state, by their names. They have no canonical bytes.</summary>
     public ImmutableArray<KeyValuePair<string, object?>> LocalSlices { get; init; } = [];
@@ -154,5 +151,4 @@ public sealed record EncodedValue(ReadOnlyMemory<byte> Bytes, IReadOnlyDictionar
 /// <summary>An action in its canonical bytes.</summary>
 /// <param name="Kind">The name of its kind.</param>
 /// <param name="Value">The action.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record EncodedAction(string Kind, EncodedValue Value);
+internal sealed record EncodedAction(string Kind, EncodedValue Value);

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using Scuttlegen.Attachments;
+using Scuttlegen.Sync;
 
 namespace Scuttlegen;
 
@@ -22,6 +24,23 @@ public interface IGossipStore : IAsyncDisposable
 
     /// <inheritdoc cref="Store{TState}.Health"/>
     StoreHealth Health { get; }
+
+    /// <inheritdoc cref="Store{TState}.Sync"/>
+    /// <exception cref="NotSupportedException">The store is not a generated one, but for example a <see cref="StoreKeeper"/>.</exception>
+    StoreSync Sync => throw new NotSupportedException("Only generated stores have a sync status.");
+
+    /// <inheritdoc cref="SyncTracker{TState}.AwaitsFirstSync"/>
+    /// <remarks>Unlike <see cref="Sync"/>, it starts no search for rejected updates.</remarks>
+    internal bool AwaitsFirstSync => false;
+
+    /// <inheritdoc cref="Store{TState}.Attachments"/>
+    /// <exception cref="NotSupportedException">The store is not a generated one.</exception>
+    AttachmentStore Attachments => throw new NotSupportedException("Only generated stores have attachments.");
+
+    /// <inheritdoc cref="Store{TState}.Join"/>
+    /// <exception cref="NotSupportedException">The store is not a generated one.</exception>
+    PresenceSlot<T> Join<T>(T value)
+        where T : IGossipAction<T> => throw new NotSupportedException("Only generated stores have presence.");
 
     /// <inheritdoc cref="Store{TState}.FlushAsync"/>
     ValueTask FlushAsync(CancellationToken cancellationToken = default);

@@ -30,7 +30,8 @@ public sealed class OpenStore<TState>
     /// <summary>Called by generated code. Opens a store: reads the log from the storage, replays it and joins the transport.</summary>
     /// <exception cref="ArgumentException">
     /// The value of an option is not allowed; the message names the option and the allowed values. Or the options contradict each other: a
-    /// store with a transport needs either a signer or <c>AllowUnsigned</c>, not both.
+    /// store with a transport needs either a signer or <c>AllowUnsigned</c>, not both. A store with a network needs a storage, and a
+    /// signed one needs an owner.
     /// </exception>
     /// <exception cref="GenesisMissingException">
     /// A reducer takes the genesis, but <see cref="StoreOptions.Genesis"/> is not set.
@@ -60,6 +61,7 @@ public sealed class OpenStore<TState>
         var options = Configure(table, configure);
         var hosting = IHostedOpening<TState>.Of(options);
         var storage = options.CreateStorage();
+        RequiredChoices.CheckStorage(options, table.IsKeeper, storage);
         var ofStore = options.LoggerFactory.CreateLogger($"Scuttlegen.{table.StoreName}");
         var logger = new CarefulLogger(hosting?.CreateLogger(ofStore, options.Room) ?? ofStore);
         ITransport? transport = null;
@@ -78,8 +80,9 @@ public sealed class OpenStore<TState>
             isStorageOpen = true;
             signer = options.SignerFactory?.Invoke(options);
             if (signer is not null) self = await IdentifyAsync(storage, self, signer.Peer, cancellationToken).ConfigureAwait(false);
+            if (options.Genesis is { } accepted) options.GenesisAccepted?.Invoke(accepted);
             var copied = options.FirstLog.IsEmpty
-                ? null
+                ? (ulong?)null
                 : await LogCopy.StoreAsync(options.FirstLog, storage, cancellationToken).ConfigureAwait(false);
             cipher = options.RoomCipherFactory?.Invoke(options) is { } room ? new SharedCipher(room) : null;
             var replica = CreateReplica(table, store, self, options, signer, cipher);
@@ -100,6 +103,7 @@ public sealed class OpenStore<TState>
             Activity.Current = null;
             var pauses = new BrowserPauses(options.TimeProvider);
             transport = options.TransportFactory?.Invoke(options);
+            RequiredChoices.CheckTransport(options, table.IsKeeper, transport);
             var (tracker, presenceModule) = features.AtStart(transport);
             await tracker.LoadAsync(self, copied, cancellationToken).ConfigureAwait(false);
             if (reason is not null) tracker.NoteRestore();
@@ -127,7 +131,7 @@ public sealed class OpenStore<TState>
                     .ConfigureAwait(false);
 
                 // Go on with the uploads of earlier sessions. The first status has to count them.
-                if (options.AttachmentServer is not null && storage is IKeyValueStorage)
+                if (options.AttachmentServer is not null)
                     await attachments.Store.WhenLoadedAsync(cancellationToken).ConfigureAwait(false);
                 await pauses.PauseIfDueAsync().ConfigureAwait(false);
                 return new OpenStore<TState>(driver, sync, presence, attachments);
@@ -176,7 +180,8 @@ public sealed class OpenStore<TState>
 
         if (options.Hosting is not null) options = options with { IsAuthority = table.HasAuthority };
         options.Validate();
-        if (options.SyncRequiresArchive && table.HasAuthority)
+        RequiredChoices.CheckOrder(options, table);
+        if (options.SyncRequiresArchive == true && table.HasAuthority)
         {
             throw new ArgumentException(
                 $"Remove {nameof(StoreOptions.SyncRequiresArchive)}: the store '{table.StoreName}' has an authority, "
@@ -218,7 +223,7 @@ public sealed class OpenStore<TState>
         {
             if (await batches.MoveNextAsync().ConfigureAwait(false)
                 || (await storage.ReadProofsAsync(cancellationToken).ConfigureAwait(false)).Count > 0
-                || (storage is ICutStorage cuts && await cuts.ReadCutAsync(cancellationToken).ConfigureAwait(false) is not null))
+                || await storage.ReadCutAsync(cancellationToken).ConfigureAwait(false) is not null)
             {
                 throw new InvalidOperationException(
                     $"The storage belongs to peer {self.Peer}, but the signing key belongs to peer {signer}: "

@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using Microsoft.Extensions.Logging.Abstractions;
 using Scuttlegen.Wire;
 
@@ -14,8 +13,7 @@ namespace Scuttlegen.Runtime;
 /// create another instance from the same storage.
 /// </remarks>
 /// <typeparam name="TState">The root state.</typeparam>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SteppedReplica<TState>
+internal sealed class SteppedReplica<TState>
 {
     // Simulations are short, so the state is saved much more often than in a store.
     private const int FewestUpdatesPerSave = 8;
@@ -224,7 +222,7 @@ public sealed class SteppedReplica<TState>
         }
         catch (Exception exception)
         {
-            throw ActionRefusedException.Thrown(table.NameOf(kind), "signer", exception);
+            throw ActionRefusedException.SignerThrew(table.NameOf(kind), exception);
         }
 
         return signed ?? throw ActionRefusedException.SignedAsNull(table.NameOf(kind));
@@ -235,8 +233,7 @@ public sealed class SteppedReplica<TState>
 }
 
 /// <summary>The output of one turn of a <see cref="SteppedReplica{TState}"/>: the data to store and the frames to send.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SteppedTurn
+internal sealed class SteppedTurn
 {
     private readonly IReadOnlyDictionary<Source, ulong> _forgotten;
 

@@ -14,11 +14,10 @@ internal sealed class StorageReader<TState>(Replica<TState> replica, IFeedStorag
     /// <summary>If there is no cut, but <see cref="StoreOptions.Beginning"/> has another store's state, the log begins with that.</summary>
     public async ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken)
     {
-        var cuts = storage as ICutStorage;
         StoredCut? cut;
         try
         {
-            cut = cuts is null ? null : await cuts.ReadCutAsync(cancellationToken).ConfigureAwait(false);
+            cut = await storage.ReadCutAsync(cancellationToken).ConfigureAwait(false);
         }
         catch (Exception damage) when (damage is IOException or InvalidDataException
             && replica is { Order: not null, Authority: null, HasNoTransport: false })
@@ -39,13 +38,9 @@ internal sealed class StorageReader<TState>(Replica<TState> replica, IFeedStorag
         if (cut is null && options.Beginning is { } beginning)
         {
             cut = new StoredCut(CutChain.Beginning(replica.StoreId, options.Genesis)!.ToBytes(), beginning.Bytes, Covered: []);
-            if (cuts is not null && !isLost)
-                await cuts.WriteCutAsync(cut, new Dictionary<Source, ulong>(), cancellationToken).ConfigureAwait(false);
+            if (!isLost) await storage.WriteCutAsync(cut, new Dictionary<Source, ulong>(), cancellationToken).ConfigureAwait(false);
         }
 
-        // If the storage cannot keep snapshots, accept gaps in the stored feeds. This peer may have begun with a snapshot from another
-        // peer, and then it never stored the covered batches. Other peers send the snapshot again.
-        if (cuts is null) replica.AllowGaps();
         return cut;
     }
 
@@ -61,7 +56,7 @@ internal sealed class StorageReader<TState>(Replica<TState> replica, IFeedStorag
     }
 
     public IAsyncEnumerable<StoredBatch> ReadBatchesAsync(bool afterCut, CancellationToken cancellationToken) =>
-        afterCut && storage is ICutStorage cuts ? cuts.ReadAfterCutAsync(cancellationToken) : storage.ReadAsync(cancellationToken);
+        afterCut ? storage.ReadAfterCutAsync(cancellationToken) : storage.ReadAsync(cancellationToken);
 
     public void BeginBatches(bool areAll, bool hasState)
     {

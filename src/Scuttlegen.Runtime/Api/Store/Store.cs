@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using System.Diagnostics.CodeAnalysis;
 using Scuttlegen.Attachments;
 using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
@@ -16,7 +15,7 @@ namespace Scuttlegen;
 /// dispatch or for a step of a replay.
 /// </remarks>
 /// <typeparam name="TState">The root state.</typeparam>
-public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservable<TState>, IDisposable
+public abstract partial class Store<TState> : IInspectableStore, IObservable<TState>, IDisposable
 {
     private readonly StoreDriver<TState> _driver;
     private readonly StorePresence _presence;
@@ -34,11 +33,7 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
 
     internal StoreSync<TState> StoreSync { get; }
 
-    StoreSync ISyncedStore.Sync => StoreSync.Activate();
-
-    StorePresence ISyncedStore.Presence => _presence;
-
-    AttachmentStore ISyncedStore.Attachments => _attachments.Store;
+    bool IGossipStore.AwaitsFirstSync => StoreSync.AwaitsFirstSync;
 
     /// <summary>
     /// The newest state. It includes every action that this peer has dispatched before. Those of other peers arrive after the store has
@@ -349,13 +344,18 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
         _driver.ReadCoveredAsync(cancellationToken);
 
     /// <summary>
-    /// Closes the store, and tells the other peers that this one leaves. Before that, waits until the dispatched actions are stored and
-    /// sent, but no longer than <see cref="StoreOptions.CloseTimeout"/>.
+    /// Closes the store, and tells the other peers that this one leaves. Before that, stores all dispatched actions, and sends what it can
+    /// within <see cref="StoreOptions.CloseTimeout"/>.
     /// </summary>
+    /// <exception cref="StoreFaultedException">
+    /// Actions that <c>Dispatch</c> or <c>TryDispatch</c> has taken are not stored: the store has stopped, or its storage has made no
+    /// progress for 30 seconds. The store is closed all the same, and a later call does not throw.
+    /// </exception>
     public async ValueTask DisposeAsync()
     {
         await _driver.DisposeAsync().ConfigureAwait(false);
         GC.SuppressFinalize(this);
+        _driver.LastUpdates.ThrowIfLost();
     }
 
     /// <summary>
@@ -369,50 +369,4 @@ public abstract class Store<TState> : IInspectableStore, ISyncedStore, IObservab
     }
 
     StoreInspection IInspectableStore.Inspect() => new StoreInspection<TState>(_driver);
-
-    /// <summary>Called by generated code. Dispatches an action.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    protected Stamp DispatchCore(int kind, object action) => _driver.Dispatch(kind, action);
-
-    /// <summary>Called by generated code. Dispatches the action that <paramref name="prepare"/> makes from the state.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    protected Stamp DispatchCore<TAction>(int kind, Func<TState, TAction> prepare)
-        where TAction : notnull
-    {
-        ArgumentNullException.ThrowIfNull(prepare);
-        return _driver.Dispatch(kind, prepare);
-    }
-
-    /// <summary>Called by generated code. Dispatches an action, and completes when it is durable.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    protected ValueTask<Stamp> DispatchCoreAsync(int kind, object action, CancellationToken cancellationToken)
-    {
-        ArgumentNullException.ThrowIfNull(action);
-        return _driver.DispatchAsync(kind, _ => action, cancellationToken);
-    }
-
-    /// <summary>
-    /// Called by generated code. Dispatches the action that <paramref name="prepare"/> makes from the state, and completes when the action
-    /// is durable.
-    /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    protected ValueTask<Stamp> DispatchCoreAsync<TAction>(int kind, Func<TState, TAction> prepare, CancellationToken cancellationToken)
-        where TAction : notnull
-    {
-        ArgumentNullException.ThrowIfNull(prepare);
-        return _driver.DispatchAsync(kind, prepare, cancellationToken);
-    }
-
-    /// <summary>Called by generated code. Returns whether an action would take effect if it were dispatched now.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    protected bool CanDispatchCore(int kind, object action, [NotNullWhen(false)] out UnappliedCause? cause) =>
-        (cause = _driver.FindObstacle(kind, action)) is null;
-
-    /// <summary>Called by generated code for actions that are signed asynchronously.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    protected ValueTask<Stamp> DispatchSignedCoreAsync(int kind, object action, CancellationToken cancellationToken)
-    {
-        ArgumentNullException.ThrowIfNull(action);
-        return _driver.DispatchSignedAsync(kind, action, cancellationToken);
-    }
 }

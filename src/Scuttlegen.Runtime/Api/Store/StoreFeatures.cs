@@ -41,8 +41,8 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
             Modules.Add(new MemoryWatch<TState>(replica, logger));
 
         // Without a transport, Dispatch has tried each update before it was stored.
-        if (replica is { Authority: { } authority, HasNoTransport: false } && storage is IKeyValueStorage values)
-            Modules.Add(await Probation.LoadAsync(authority, values, logger, cancellationToken).ConfigureAwait(false));
+        if (replica is { Authority: { } authority, HasNoTransport: false })
+            Modules.Add(await Probation.LoadAsync(authority, storage, logger, cancellationToken).ConfigureAwait(false));
     }
 
     /// <param name="restored">Why the storage is a copy or a restored backup; <see langword="null"/> if nothing says so.</param>
@@ -57,10 +57,9 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
             Modules.Add(module);
         }
 
-        if (storage is not IKeyValueStorage values) return;
         if (!replica.Context.Options.HasNoStorage && LayoutWatch<TState>.IsNeededBy(replica.Table))
         {
-            var layouts = new LayoutWatch<TState>(replica, values, logger);
+            var layouts = new LayoutWatch<TState>(replica, storage, logger);
             await layouts.CheckAsync(cancellationToken).ConfigureAwait(false);
             Modules.Add(layouts);
         }
@@ -68,10 +67,10 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
         if (replica.Authority is { } authority)
         {
             Modules.Add(await AuthorityValues
-                .LoadAsync(authority, replica.Cuts, replica.Snapshots, values, restored, logger, cancellationToken).ConfigureAwait(false));
+                .LoadAsync(authority, replica.Cuts, replica.Snapshots, storage, restored, logger, cancellationToken).ConfigureAwait(false));
         }
 
-        Modules.Add(new DownloadSaver(replica.Context, replica.Snapshots, values, logger));
+        Modules.Add(new DownloadSaver(replica.Context, replica.Snapshots, storage, logger));
     }
 
     /// <summary>Adds the modules that every open store has.</summary>
@@ -80,9 +79,11 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
         var options = replica.Context.Options;
         var hasNoRoles = replica.Table is { TakesGenesis: false, IsKeeper: false };
         if (hasNoRoles && options.Genesis?.DefaultRole == AccessRole.Reader) logger.RolesIgnored();
-        var tracker = new SyncTracker<TState>(replica, storage as IKeyValueStorage, transport is { StaysOnDevice: false }, logger)
+        var tracker = new SyncTracker<TState>(replica, storage, transport is { StaysOnDevice: false }, logger)
         {
             DismissesBefore = options.DismissesEarlierRejections ? options.TimeProvider.GetUtcNow() : null,
+            BeganEmpty = IsEmpty && options is { GenesisAccepted: null, Beginning: null },
+            HasOrigin = transport is { DialsPeer: true },
         };
         var presence = PresenceModule.Create(replica);
         if (options.HasNoStorage && transport is { StaysOnDevice: false }) _onlyCopy = new OnlyCopyWatch<TState>(replica, logger);
@@ -109,7 +110,7 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
             sync.Follow(archiver);
             yield return archiver;
         }
-        else if (driver.Options.SyncRequiresArchive)
+        else if (driver.Options.SyncRequiresArchive == true)
         {
             throw new ArgumentException(
                 $"{nameof(StoreOptions.SyncRequiresArchive)} is set, but the store's transport has no archive. "
@@ -118,7 +119,7 @@ internal sealed class StoreFeatures<TState>(Replica<TState> replica, IFeedStorag
 
         if (_onlyCopy is not null) yield return _onlyCopy.CreateService(driver, archiver);
         if (driver.Options.AutomaticCuts is { } cuts)
-            yield return AddModule(driver, cuts.Start(driver, replica, storage as IKeyValueStorage, logger));
+            yield return AddModule(driver, cuts.Start(driver, replica, storage, logger));
         if (HotReloadHandler.Watch(driver, logger) is { } hotReload) yield return hotReload;
         foreach (var service in StartUnlessInBrowser(driver, archiver)) yield return service;
     }

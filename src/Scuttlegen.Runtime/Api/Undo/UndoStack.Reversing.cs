@@ -53,7 +53,7 @@ public sealed partial class UndoStack<TState>
                 // An inverse is encoded for a trial before it is dispatched.
                 using var sequences = Wire.LazySequences.Keep();
                 var (notes, left, lastLink) = (new List<object>(), 0, _notes);
-                DispatchAndRecord(_ => PrepareInverse(step, earlier, notes, out left), notes, inverse =>
+                var result = WriteAndRecord(_ => PrepareInverse(step, earlier, notes, out left), mustTakeEffect: true, notes, inverse =>
                 {
                     var removal = new Removal(from, step, step[^1], left, step[^1].Actions[left..]);
                     Shorten(step, left);
@@ -66,6 +66,7 @@ public sealed partial class UndoStack<TState>
                     isReversible &= inverse.Actions.TrueForAll(recorded => _inverses.Has(recorded.Action));
                     if (!isReversible) Discard(to);
                 });
+                if (result.Refusal is { } refusal) return refusal;
             }
 
             return null;
@@ -107,7 +108,7 @@ public sealed partial class UndoStack<TState>
     }
 
     /// <summary>Returns the actions of the next update that reverses a part of a step. Needs the store's lock.</summary>
-    /// <exception cref="NothingToDispatchException">Nothing is left to reverse, or the actions would have no effect.</exception>
+    /// <exception cref="NothingToDispatchException">Nothing is left to reverse, or reversing would lose data.</exception>
     private ActionGroup PrepareInverse(Step step, StepNotes earlier, List<object> notes, out int left)
     {
         while (step is [.., var update])
@@ -128,8 +129,7 @@ public sealed partial class UndoStack<TState>
             if (inversion is not { Actions.Count: > 0 }) continue;
             if (inversion.Refusal is { } refusal) throw new NothingToDispatchException(refusal);
             var group = _inverses.Kinds.Join(inversion.Actions);
-            if ((FindIncompleteRow(group) ?? _replica.FindObstacle(ActionGroup.KindIndex, group, _driver.WallClock)) is { } cause)
-                throw new NothingToDispatchException(cause);
+            if (FindIncompleteRow(group) is { } cause) throw new NothingToDispatchException(cause);
             notes.AddRange(inversion.Notes);
             left = inversion.Left;
             return _replica.Order is null ? group : new ActionGroup(group.Parts) { Tag = BatchTag.Undoing(update.Stamp.Time) };

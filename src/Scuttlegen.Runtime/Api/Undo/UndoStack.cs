@@ -125,13 +125,37 @@ public sealed partial class UndoStack<TState>
     /// <param name="prepare">Returns the actions; at least one.</param>
     /// <param name="joinWithin">As for <see cref="Dispatch(IGossipAction, TimeSpan)"/>.</param>
     /// <inheritdoc cref="Dispatch(IGossipAction, TimeSpan)" path="/returns|/exception"/>
-    public Stamp Dispatch(Func<TState, IEnumerable<IGossipAction>> prepare, TimeSpan joinWithin = default)
+    public Stamp Dispatch(Func<TState, IEnumerable<IGossipAction>> prepare, TimeSpan joinWithin = default) =>
+        Write(prepare, joinWithin, _driver.JudgesAlone(ActionGroup.KindIndex)).StampOrThrow();
+
+    /// <summary>Dispatches an action as a step that can be undone, only if it takes effect now.</summary>
+    /// <returns>Why nothing was dispatched, such as a guard; <see langword="null"/> if the update has taken effect.</returns>
+    /// <inheritdoc cref="Dispatch(IGossipAction, TimeSpan)" path="/param"/>
+    public UnappliedCause? TryDispatch(IGossipAction action, TimeSpan joinWithin = default) => TryDispatch(_ => [action], joinWithin);
+
+    /// <summary>Makes an action from the current state, and dispatches it as a step, only if it takes effect in that state.</summary>
+    /// <inheritdoc cref="Dispatch(Func{TState, IGossipAction}, TimeSpan)" path="/param"/>
+    /// <inheritdoc cref="TryDispatch(IGossipAction, TimeSpan)" path="/returns"/>
+    public UnappliedCause? TryDispatch(Func<TState, IGossipAction> prepare, TimeSpan joinWithin = default)
+    {
+        ArgumentNullException.ThrowIfNull(prepare);
+        return TryDispatch(state => [prepare(state)], joinWithin);
+    }
+
+    /// <summary>Makes several actions from the current state, and dispatches them as one step, only if all take effect.</summary>
+    /// <inheritdoc cref="Dispatch(Func{TState, IEnumerable{IGossipAction}}, TimeSpan)" path="/param"/>
+    /// <inheritdoc cref="TryDispatch(IGossipAction, TimeSpan)" path="/returns"/>
+    public UnappliedCause? TryDispatch(Func<TState, IEnumerable<IGossipAction>> prepare, TimeSpan joinWithin = default) =>
+        _store.CauseOf(Write(prepare, joinWithin, mustTakeEffect: true));
+#pragma warning restore RS0026
+
+    internal WriteResult Write(Func<TState, IEnumerable<IGossipAction>> prepare, TimeSpan joinWithin, bool mustTakeEffect)
     {
         ArgumentNullException.ThrowIfNull(prepare);
         ArgumentOutOfRangeException.ThrowIfLessThan(joinWithin, TimeSpan.Zero);
-        return Call(() => DispatchAndRecord(state => RequireInverses(prepare(state)), notes: [], update => Push(update, joinWithin)));
+        return Call(() =>
+            WriteAndRecord(state => RequireInverses(prepare(state)), mustTakeEffect, notes: [], update => Push(update, joinWithin)));
     }
-#pragma warning restore RS0026
 
     /// <summary>
     /// Lets all actions that are dispatched through this stack form one step, until the result is disposed. They remain separate updates,
@@ -182,32 +206,23 @@ public sealed partial class UndoStack<TState>
 
     /// <summary>Dispatches an update, and records it before any other update or any subscriber can follow.</summary>
     /// <param name="prepare">Returns the actions.</param>
+    /// <param name="mustTakeEffect">Whether an update without effect is refused.</param>
     /// <param name="notes">The notes to keep if the update is dispatched. <paramref name="prepare"/> may fill the list.</param>
     /// <param name="record">Gets the update with the store's lock; <see langword="null"/> if it has no effect.</param>
-    private Stamp DispatchAndRecord(
-        Func<TState, IEnumerable<IGossipAction>> prepare, List<object> notes, Action<RecordedUpdate<TState>?> record)
+    private WriteResult WriteAndRecord(
+        Func<TState, ActionGroup> prepare, bool mustTakeEffect, List<object> notes, Action<RecordedUpdate<TState>?> record)
     {
-        var (thread, before, written) = (Environment.CurrentManagedThreadId, default(TState)!, 0UL);
-        try
+        return _driver.Write(ActionGroup.KindIndex, Prepare, mustTakeEffect);
+
+        ActionGroup Prepare(TState state)
         {
-            return _store.Dispatch(state =>
-            {
-                var actions = prepare(state);
-                (before, written) = (_replica.State, _replica.WrittenCount);
-                _driver.HistoryChanged += Dispatched;
-                return actions;
-            });
-        }
-        finally
-        {
-            _driver.HistoryChanged -= Dispatched;
+            var group = _driver.JoinSynchronous(prepare(state));
+            var before = _replica.State;
+            return new ActionGroup(group, group.Parts) { Logged = () => Record(before) };
         }
 
-        void Dispatched()
+        void Record(TState before)
         {
-            // If the store refuses the actions, another change may come before the handler is removed.
-            if (Environment.CurrentManagedThreadId != thread || _replica.WrittenCount != written + 1) return;
-            _driver.HistoryChanged -= Dispatched;
             foreach (var note in notes) _notes = _notes.Append(note);
             record(RecordedUpdate<TState>.OfLast(_replica, before, _notes));
         }
@@ -225,7 +240,6 @@ public sealed partial class UndoStack<TState>
     private void Push(RecordedUpdate<TState>? update, TimeSpan joinWithin)
     {
         _unusedSince = null;
-        if (update is null && _replica.Order is null) return;
         var (time, isJoinable) = (_driver.Options.TimeProvider, joinWithin > TimeSpan.Zero);
         var joins = _isLatestInScope || (isJoinable && _latestJoinableSince is { } since && time.GetElapsedTime(since) <= joinWithin);
         if (!joins || _latest is null) _latest = [];

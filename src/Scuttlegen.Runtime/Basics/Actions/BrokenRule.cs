@@ -6,10 +6,11 @@ using Scuttlegen.Sync;
 namespace Scuttlegen.Tables;
 
 /// <summary>
-/// Why the store refuses a value of a row: <c>cause.As&lt;BrokenRule&gt;()</c>. It follows from <see cref="UnappliedCause.DecidedBy"/>, so
-/// every peer knows it at once, and it has no <see cref="UnappliedCause.ReasonKind"/>.
+/// Why the store refuses a value of a row or an action: <c>cause.As&lt;BrokenRule&gt;()</c>. It follows from
+/// <see cref="UnappliedCause.DecidedBy"/>, so every peer knows it at once, and it has no
+/// <see cref="UnappliedCause.ReasonKind"/>.
 /// </summary>
-/// <param name="Row">The simple name of the row's type.</param>
+/// <param name="Row">The simple name of the type that has the member: a row, an action, or a part of an action.</param>
 /// <param name="Member">The name of the member. For <c>IsUnique</c>, the name of the index.</param>
 /// <param name="Rule">
 /// The validation attribute, such as <c>Required</c> or <c>Range</c>. Or <c>Editable</c>, <c>IsUnique</c> or <c>IsUnchanged</c>.

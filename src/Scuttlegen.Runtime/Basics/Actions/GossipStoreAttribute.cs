@@ -50,13 +50,13 @@ public sealed class GossipStoreAttribute : Attribute
 
     /// <summary>
     /// Whether updates are ordered by the millisecond in which they were written, so that the later of two offline edits wins. An update
-    /// still comes after all updates that its author had seen. The default is <see langword="false"/>: a peer that has written many updates
-    /// can then win against a later edit.
+    /// still comes after all updates that its author had seen. Without it, a peer that has written many updates can win against a later
+    /// edit. The default is <see langword="true"/>. A store with an authority has it by default only if its log was written with it.
     /// </summary>
     /// <remarks>
-    /// An existing store can be switched on. It cannot be switched off again. Peers whose build lacks the switch, and some older relays,
-    /// need a <see cref="StoreOptions.MaxClockLead"/> of <c>100_000UL &lt;&lt; 30</c>. An update waits while it is more than about 12 hours
-    /// ahead of the receiver's clock. In an encrypted room, anybody who sees a batch learns when it was written.
+    /// An existing store can be switched on. It cannot be switched off again. Peers whose build lacks the switch need a
+    /// <see cref="StoreOptions.MaxClockLead"/> of <c>100_000UL &lt;&lt; 30</c>. An update waits while it is more than about 12 hours
+    /// ahead of the receiver's clock. Anybody who sees a batch learns when it was written, so an encrypted store must set this property.
     /// </remarks>
     public bool OrdersByClock { get; init; }
 
@@ -77,18 +77,16 @@ public sealed class GossipStoreAttribute : Attribute
     public int AllRulesSince { get; init; }
 
     /// <summary>
+    /// The first <see cref="Version"/> whose refused edits keep their places in texts and lists, so that revoking a writer does not hide
+    /// what others typed beside that writer's text. For a store with an <c>AccessControl</c> and without an authority. Set it to 1 in a
+    /// store without stored updates. Otherwise raise <see cref="Version"/> and set it to that, so that logged updates keep their effect.
+    /// </summary>
+    /// <remarks>The default 0 means no version.</remarks>
+    public int KeepsPlacesSince { get; init; }
+
+    /// <summary>
     /// The first <see cref="StateVersion"/> that is written as with <see cref="GossipActionAttribute.AllMembers"/>. Set it to 1 if the
     /// state has no released version. The default 0 means no version.
     /// </summary>
     public int AllMembersSince { get; init; }
-
-    /// <summary>
-    /// Whether <c>Dispatch</c>, <c>DispatchAsync</c> and <c>CanDispatch</c> are a few generic extension methods. A store with many actions
-    /// then builds much faster. The default is <see langword="false"/>: the store has six overloads for each action.
-    /// </summary>
-    /// <remarks>
-    /// Calls look the same, and an action of another store is still a build error. Inside the store's class, write <c>this.Dispatch</c>.
-    /// Only overloads can implement an interface of your own.
-    /// </remarks>
-    public bool GenericDispatch { get; init; }
 }

@@ -81,7 +81,7 @@ public sealed record SnapshotLacksUpdates(long Number, ImmutableDictionary<PeerI
 /// part. So no peer can tell which of the found updates the snapshot contains. It may contain some, such as those that all peers had
 /// received before the disk was copied. Writing these again would apply them twice, so the store writes none of the found updates again.
 /// Compare the actions with the state, and dispatch those again that are missing and still wanted. But do not dispatch actions again whose
-/// effect was erased on purpose.
+/// effect was erased on purpose. The event also lists an undo whose reversed update a rival compaction has deleted.
 /// </summary>
 /// <param name="Source">The source under which this peer wrote them.</param>
 /// <param name="Count">The number of updates.</param>

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.ComponentModel;
 
 namespace Scuttlegen.Runtime;
 
@@ -10,8 +9,7 @@ namespace Scuttlegen.Runtime;
 /// <param name="FrozenAt">
 /// If the feed has forked, the sequence of the last update that still takes effect; otherwise <see langword="null"/>.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FeedInspection(Source Source, ulong LastSequence, long Bytes, ulong? FrozenAt);
+internal sealed record FeedInspection(Source Source, ulong LastSequence, long Bytes, ulong? FrozenAt);
 
 /// <summary>A peer that is present.</summary>
 /// <param name="Info">What the peer says about itself.</param>
@@ -23,12 +21,10 @@ public sealed record FeedInspection(Source Source, ulong LastSequence, long Byte
 /// and the other peer lacked when the other peer last asked for missing updates; <see langword="null"/> if it has not asked since
 /// <see cref="StoreInspection.GetPeers"/> was first called.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PeerInspection(PeerInfo Info, bool? HoldsTheSame, ImmutableArray<MissingUpdates>? Lacks);
+internal sealed record PeerInspection(PeerInfo Info, bool? HoldsTheSame, ImmutableArray<MissingUpdates>? Lacks);
 
 /// <summary>Consecutive updates of one source that a peer lacks.</summary>
 /// <param name="Source">The source.</param>
 /// <param name="After">The sequence of the last update that the peer holds; 0 if it holds none.</param>
 /// <param name="Last">The sequence of the last update that it lacks.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct MissingUpdates(Source Source, ulong After, ulong Last);
+internal readonly record struct MissingUpdates(Source Source, ulong After, ulong Last);

@@ -12,6 +12,9 @@ internal sealed record InvalidValue(string Member, string Message)
     public static InvalidValue Missing(string member) =>
         new(member, member.Length == 0 ? "A value is missing." : $"The value of '{member}' is missing.");
 
+    /// <param name="expression">How generated code names the value.</param>
+    public static InvalidValue LocalTime(string expression) => new(MemberOf(expression), "A time must be in UTC, or have no offset.");
+
     /// <summary>Reads the exception of a codec. Returns <see langword="null"/> if the fault is not a value's.</summary>
     public static InvalidValue? Of(Exception failure) => failure switch
     {

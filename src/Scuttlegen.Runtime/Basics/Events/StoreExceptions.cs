@@ -1,37 +1,4 @@
-using Scuttlegen.Wire;
-
 namespace Scuttlegen;
-
-/// <summary>An action cannot be dispatched. The store, its history and its peers are unchanged.</summary>
-public sealed class ActionRefusedException : ArgumentException
-{
-    /// <summary>Creates the exception.</summary>
-    /// <param name="kind">The action's kind.</param>
-    /// <param name="message">What is wrong with the action, and what to do.</param>
-    /// <param name="innerException">The exception of the codec, signer, verifier or reducer that refused the action, if there was one.</param>
-    public ActionRefusedException(string kind, string message, Exception? innerException = null)
-        : base(message, innerException) => Kind = kind;
-
-    /// <summary>The action's kind.</summary>
-    public string Kind { get; }
-
-    /// <summary>The value that the sender must correct; <see langword="null"/> if the fault is the application's.</summary>
-    internal InvalidValue? Invalid { get; init; }
-
-    /// <summary>Creates the exception for a method of the application that threw.</summary>
-    /// <param name="kind">The action's kind.</param>
-    /// <param name="method">What the method is: <c>signer</c>, <c>verifier</c> or <c>reducer</c>.</param>
-    /// <param name="exception">The exception that it threw.</param>
-    internal static ActionRefusedException Thrown(string kind, string method, Exception exception) =>
-        new(
-            kind,
-            $"The action '{kind}' was not logged, because its {method} threw {exception.GetType().Name}: {exception.Message}",
-            exception);
-
-    /// <summary>Creates the exception for a signer that returned <see langword="null"/>.</summary>
-    internal static ActionRefusedException SignedAsNull(string kind) =>
-        new(kind, $"The action '{kind}' was not logged, because its signer returned null. A signer must return the action to log.");
-}
 
 /// <summary>
 /// A store was opened without a genesis (<see cref="StoreOptions.Genesis"/>), but has reducers that need one, such as those of

@@ -33,7 +33,10 @@ internal record StoreHosting
     /// </summary>
     public long KnownUpdates { get; init; }
 
-    /// <summary>If set, the server makes checkpoints, and sends a device the updates of others only in confirmations.</summary>
+    /// <summary>Whether the server, as the authority, sends a device the updates of others only in confirmations.</summary>
+    public bool SendsOnlyConfirmations { get; init; }
+
+    /// <summary>If set, the server makes checkpoints.</summary>
     public CheckpointPolicy? Checkpoints { get; init; }
 
     /// <summary>The names of the effects. Each gets a lease on the log.</summary>

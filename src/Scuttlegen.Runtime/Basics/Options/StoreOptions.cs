@@ -23,8 +23,8 @@ public sealed record StoreOptions
     /// <summary>
     /// Names the owner of the store. All peers of a store use the same genesis. Peers with another genesis, or without one, never exchange
     /// updates with this peer, even if their <see cref="Room"/> is the same. A storage that was written with another genesis cannot be
-    /// opened. Default <see langword="null"/>: the store has no owner. A store whose state has an <see cref="AccessControl"/> needs a
-    /// genesis.
+    /// opened. Default <see langword="null"/>: the store has no owner. A state with an <see cref="AccessControl"/> needs a genesis. So
+    /// does a signed store with a storage or a network, unless it calls <c>WithoutOwner</c>.
     /// </summary>
     public Genesis? Genesis { get; init; }
 
@@ -71,6 +71,15 @@ public sealed record StoreOptions
     /// <summary>Set if a server opens the store as one of its rooms, or for its projections.</summary>
     internal Hosting.StoreHosting? Hosting { get; init; }
 
+    /// <summary>Set by <see cref="StoreOptionsExtensions.WithoutOwner"/>.</summary>
+    internal bool NeedsNoOwner { get; init; }
+
+    /// <summary>Set by <see cref="StoreOptionsExtensions.UseMemory"/>.</summary>
+    internal bool NeedsNoStorage { get; init; }
+
+    /// <summary>Called when the storage has turned out to belong to the store with this genesis, and to this peer.</summary>
+    internal Action<Genesis>? GenesisAccepted { get; init; }
+
     /// <summary>Opens the store's bridge, if it has one. Its type depends on that of the state.</summary>
     internal object? Bridge { get; init; }
 
@@ -96,7 +105,8 @@ public sealed record StoreOptions
     public bool OwnsTransport { get; init; } = true;
 
     /// <summary>
-    /// Creates the storage. The store disposes it. Default: <see cref="InMemoryFeedStorage"/>, which keeps nothing after that.
+    /// Creates the storage. The store disposes it. Default: <see cref="InMemoryFeedStorage"/>, which keeps nothing after that. A
+    /// store with a network must name its storage, which may be <c>UseMemory</c>.
     /// </summary>
     public Func<StoreOptions, IFeedStorage> StorageFactory { get; init; } = NewInMemoryStorage;
 
@@ -196,10 +206,10 @@ public sealed record StoreOptions
 
     /// <summary>
     /// Whether the sync status counts only the transport's archive as the other side. Updates are then pending until the archive has them,
-    /// and the store is offline while the archive does not answer, even if other peers do. The store needs an archive, and must not have an
-    /// authority. Default <see langword="false"/>.
+    /// and the store is offline while the archive does not answer, even if other peers do. That needs an archive, and a store without an
+    /// authority. Default <see langword="null"/>: it is on in every such store.
     /// </summary>
-    public bool SyncRequiresArchive { get; init; }
+    public bool? SyncRequiresArchive { get; init; }
 
     /// <summary>
     /// Whether peers with this peer's own key count for the sync status. Set it if several instances of a service have one key and a
@@ -216,7 +226,7 @@ public sealed record StoreOptions
     public bool CheckCommuting { get; init; }
 
     /// <summary>
-    /// How long disposing waits until the dispatched actions are stored and handed to the transport. Default 5 s; 0 to 1 h.
+    /// How long disposing waits for the network. Storing the dispatched actions may take longer. Default 5 s; 0 to 1 h.
     /// </summary>
     public TimeSpan CloseTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
@@ -244,7 +254,7 @@ public sealed record StoreOptions
     /// </summary>
     public IProgress<double>? OpeningProgress { get; init; }
 
-    private static readonly Func<StoreOptions, IFeedStorage> NewInMemoryStorage = static _ => new InMemoryFeedStorage();
+    internal static readonly Func<StoreOptions, IFeedStorage> NewInMemoryStorage = static _ => new InMemoryFeedStorage();
 
     /// <summary>Whether the log ends with this store.</summary>
     internal bool HasNoStorage => StorageFactory == NewInMemoryStorage;
@@ -257,6 +267,17 @@ public sealed record StoreOptions
 
     /// <summary>Whether the log is the place to report refused own updates. A host gives the verdict to its caller instead.</summary>
     internal bool LogsRefusals => Hosting is null && LoggerFactory is not NullLoggerFactory;
+
+    /// <summary>Call this for a store that has a network.</summary>
+    /// <exception cref="ArgumentException">The options name no storage.</exception>
+    internal void RequireStorage()
+    {
+        if (!HasNoStorage || NeedsNoStorage) return;
+        throw new ArgumentException(
+            "The store has a network, but no storage, so updates that no other peer has yet would end with this program. "
+            + "Add UseSqlite(path), or UseIndexedDb(name) in a browser. If that loss is fine, add UseMemory().",
+            nameof(StorageFactory));
+    }
 
     /// <summary>Checks every option.</summary>
     /// <exception cref="ArgumentException">
@@ -317,7 +338,8 @@ public sealed record StoreOptions
             throw new ArgumentException(
                 "The store has a transport, but neither a signer nor AllowUnsigned. "
                 + "Sign updates with o.UseEd25519() (package Scuttlegen.Ed25519), so that no peer can write in the name of another. "
-                + "If all peers trust one another, you can call o.AllowUnsigned() instead. All peers of a store must choose the same.",
+                + "If all peers trust one another, you can call o.AllowUnsigned() instead. "
+                + "A log that already has unsigned updates needs that call. All peers of a store must choose the same.",
                 nameof(SignerFactory));
         }
 
@@ -362,6 +384,28 @@ public static class StoreOptionsExtensions
     {
         ArgumentNullException.ThrowIfNull(options);
         return options with { AllowsUnsigned = true };
+    }
+
+    /// <summary>
+    /// Lets a signed store open without a genesis. Nobody can then compact its log or erase data. Any two such stores with the same name
+    /// and room share their data when they meet. A log cannot get an owner later, so it needs this call at each opening.
+    /// </summary>
+    /// <param name="options">The store's options.</param>
+    public static StoreOptions WithoutOwner(this StoreOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        return options with { NeedsNoOwner = true };
+    }
+
+    /// <summary>
+    /// Keeps the log only in memory, although the store has a network. An update that no other peer or archive has when the store closes
+    /// is lost, even if <c>DispatchAsync</c> has completed.
+    /// </summary>
+    /// <param name="options">The store's options.</param>
+    public static StoreOptions UseMemory(this StoreOptions options)
+    {
+        ArgumentNullException.ThrowIfNull(options);
+        return options with { StorageFactory = StoreOptions.NewInMemoryStorage, NeedsNoStorage = true };
     }
 
     /// <summary>

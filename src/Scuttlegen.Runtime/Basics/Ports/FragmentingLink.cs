@@ -73,6 +73,8 @@ internal sealed class FragmentingLink : ITransportLink, ITransportReceiver
 
     public void OnDisconnected(string reason) => _receiver.OnDisconnected(reason);
 
+    string? ITransportReceiver.Room => _receiver.Room;
+
     public void OnAlone(string reason) => _receiver.OnAlone(reason);
 
     public void OnRefused(ConnectionRefusal refusal, string reason) => _receiver.OnRefused(refusal, reason);

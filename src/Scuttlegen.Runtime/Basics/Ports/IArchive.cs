@@ -161,6 +161,12 @@ public sealed record ArchiveContent(ulong Position, ImmutableArray<ArchiveEntryI
     /// </summary>
     public string? WrongSetting { get; init; }
 
+    /// <summary>
+    /// The present time by the archive's own clock, if it has one. A peer whose clock was far ahead needs that to know that its clock is
+    /// right again.
+    /// </summary>
+    public DateTimeOffset? Time { get; init; }
+
     /// <summary>The largest frame that an entry may hold, in bytes.</summary>
     public int MaxFrameBytes { get; init; } = 256 * 1024;
 }

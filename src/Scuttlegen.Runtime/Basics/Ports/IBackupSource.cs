@@ -1,10 +1,7 @@
-using System.ComponentModel;
-
 namespace Scuttlegen.Backups;
 
 /// <summary>Implemented by an <see cref="IFeedStorage"/> that can copy itself into one file while it is open.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IBackupSource : Storage.IKeyValueStorage
+internal interface IBackupSource : Storage.IKeyValueStorage
 {
     /// <summary>The size that a backup would have now, in bytes.</summary>
     long BackupBytes { get; }

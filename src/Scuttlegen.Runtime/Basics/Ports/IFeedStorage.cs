@@ -1,13 +1,14 @@
 using System.ComponentModel;
+using Scuttlegen.Storage;
 
 namespace Scuttlegen;
 
 /// <summary>
-/// Keeps a store's feeds and this peer's identity, so that they survive restarts. One store uses one instance, and makes one call at a
-/// time.
+/// Keeps a store's feeds, its cut, its local values and this peer's identity, so that they survive restarts. One store uses one instance,
+/// and makes one call at a time, apart from those for local values.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public interface IFeedStorage : IAsyncDisposable
+public interface IFeedStorage : IKeyValueStorage, IAsyncDisposable
 {
     /// <summary>Opens the storage for <paramref name="store"/>.</summary>
     /// <returns>
@@ -60,6 +61,46 @@ public interface IFeedStorage : IAsyncDisposable
     /// </summary>
     /// <exception cref="IOException">The batches could not be made durable.</exception>
     ValueTask AppendAsync(IReadOnlyList<StoredBatch> batches, CancellationToken cancellationToken = default);
+
+    /// <summary>Reads the cut with which the log begins: the one that was written last.</summary>
+    /// <param name="cancellationToken">Cancels the call. The store is then not opened.</param>
+    /// <returns>The cut; <see langword="null"/> if there is none.</returns>
+    /// <exception cref="IOException">The cut cannot be read. The store is then not opened.</exception>
+    ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default);
+
+    /// <summary>
+    /// Reads the batches that a store needs to open: all except those that the cut covers (<see cref="CoveredPart.Covers"/>). They come in
+    /// the same order as from <see cref="ReadAsync"/>. That method must still return all batches. This one may return covered batches too,
+    /// as the default does, but then opening takes longer.
+    /// </summary>
+    /// <param name="cancellationToken">Cancels the call. The store is then not opened.</param>
+    IAsyncEnumerable<StoredBatch> ReadAfterCutAsync(CancellationToken cancellationToken = default) => ReadAsync(cancellationToken);
+
+    /// <summary>
+    /// Replaces the cut, and deletes the forgotten batches. Either both changes take effect or none. They are durable when the call
+    /// completes.
+    /// </summary>
+    /// <param name="cut">The cut.</param>
+    /// <param name="forgotten">
+    /// The feeds whose first batches have to be deleted, each with the last sequence to delete. A batch that ends later
+    /// (<see cref="StoredBatch.ReadLastSequence"/>) stays. No file may keep any data of the deleted batches. So delete the earlier cut and
+    /// any saved state too, because they may hold the same data.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the call, unless writing has begun.</param>
+    /// <exception cref="IOException">The cut could not be made durable.</exception>
+    ValueTask WriteCutAsync(
+        StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default);
+
+    /// <summary>
+    /// Deletes the log, its saved state and its values, if there are any. The storage must be closed. Any store can open it afterwards, and
+    /// gets a new source.
+    /// </summary>
+    /// <exception cref="IOException">The storage is open, or cannot be deleted.</exception>
+    ValueTask DeleteAsync(CancellationToken cancellationToken = default);
+
+    /// <summary>Removes what deleted data has left in the files of an open storage. This may write them all again.</summary>
+    /// <exception cref="IOException">The files cannot be written.</exception>
+    ValueTask RemoveRemainsAsync(CancellationToken cancellationToken = default) => default;
 }
 
 /// <summary>One batch: consecutive updates of one author, byte for byte as the author wrote them.</summary>
@@ -72,7 +113,12 @@ public interface IFeedStorage : IAsyncDisposable
 /// <param name="Signature">The author's signature; empty if there is none.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct StoredBatch(
-    Source Source, ulong ChainBefore, ReadOnlyMemory<byte> Header, ReadOnlyMemory<byte> Body, ReadOnlyMemory<byte> Signature);
+    Source Source, ulong ChainBefore, ReadOnlyMemory<byte> Header, ReadOnlyMemory<byte> Body, ReadOnlyMemory<byte> Signature)
+{
+    /// <summary>Reads the sequence of the batch's last update from its header. Cuts cover and delete batches by it.</summary>
+    /// <exception cref="Wire.WireFormatException">The header is damaged.</exception>
+    public ulong ReadLastSequence() => Wire.BatchHeader.Read(Header.Span).LastSequence;
+}
 
 /// <summary>
 /// A fork proof. It shows that a feed has forked: its source wrote two different batches after the same one, for example because its

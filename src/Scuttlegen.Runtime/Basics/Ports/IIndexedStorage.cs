@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Scuttlegen.Storage;
 
 /// <summary>
@@ -7,8 +5,7 @@ namespace Scuttlegen.Storage;
 /// an authority then also saves some earlier states. It keeps only recent updates in memory.
 /// A store with an authority does so from 0.9 on.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IIndexedStorage : IBatchLookup
+internal interface IIndexedStorage : IBatchLookup
 {
     /// <summary>Makes <see cref="IBatchLookup.Read"/> quick. The store calls this before it reads the batches.</summary>
     /// <param name="cancellationToken">Cancels the call. The store is then not opened.</param>

@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace Scuttlegen.Storage;
 
 /// <summary>
-/// A key-value store for small, durable values that are not replicated. An <see cref="IFeedStorage"/> may implement this. It then keeps the
-/// values where a backup of the feeds includes them, and a cut leaves them as they are.
+/// A key-value store for small, durable values that are not replicated. Each <see cref="IFeedStorage"/> is one. It keeps the values
+/// where a backup of the feeds includes them, and a cut leaves them as they are.
 /// </summary>
 /// <remarks>
 /// <para>

@@ -49,6 +49,17 @@ public interface IRoomCipher : IDisposable
     void Encrypt(
         RoomKeyId key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> associatedData, ReadOnlySpan<byte> plaintext, Span<byte> ciphertext);
 
+    /// <summary>
+    /// Does the same as <see cref="Encrypt"/>, but the ciphertext replaces the plaintext. The default encrypts a copy. Implement it, and a
+    /// store holds one copy less of a large snapshot.
+    /// </summary>
+    /// <param name="key">The key.</param>
+    /// <param name="nonce"><see cref="NonceSize"/> bytes that <see cref="DrawNonce"/> has filled.</param>
+    /// <param name="associatedData">Data that the ciphertext authenticates but does not contain.</param>
+    /// <param name="text">The plaintext, followed by <see cref="TagSize"/> unused bytes. Receives the ciphertext.</param>
+    void EncryptInPlace(RoomKeyId key, ReadOnlySpan<byte> nonce, ReadOnlySpan<byte> associatedData, Span<byte> text) =>
+        Encrypt(key, nonce, associatedData, text[..^TagSize].ToArray(), text);
+
     /// <summary>Decrypts with a key that this instance holds (<see cref="Holds"/>). Never throws, whatever bytes it is given.</summary>
     /// <param name="key">The key.</param>
     /// <param name="nonce">The nonce with which the plaintext was encrypted: <see cref="NonceSize"/> bytes.</param>

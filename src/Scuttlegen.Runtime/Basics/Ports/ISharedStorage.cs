@@ -1,5 +1,3 @@
-using System.ComponentModel;
-
 namespace Scuttlegen.Storage;
 
 /// <summary>
@@ -10,8 +8,7 @@ namespace Scuttlegen.Storage;
 /// A store appends the batches that it takes from <see cref="ReadNewAsync"/>, like all others. The storage need not keep them twice. It
 /// must not let a store that has missed a cut write an earlier cut, forgotten batches, or a state that contains these.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface ISharedStorage
+internal interface ISharedStorage
 {
     /// <summary>Raised on any thread when <see cref="ReadNewAsync"/> may return batches.</summary>
     event EventHandler? Appended;

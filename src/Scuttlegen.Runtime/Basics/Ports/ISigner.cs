@@ -20,6 +20,12 @@ public interface ISigner : IDisposable
     /// <summary>The peer whose key this instance holds.</summary>
     PeerId Peer { get; }
 
+    /// <summary>
+    /// Computes a SHA-256, if the signer's platform hashes large inputs much faster than .NET does there. Several calls may run at a time.
+    /// Default <see langword="null"/>.
+    /// </summary>
+    Func<byte[], Task<byte[]>>? Sha256 => null;
+
     /// <summary>Signs in the name of <see cref="Peer"/>.</summary>
     /// <param name="message">The bytes to sign.</param>
     /// <param name="signature">Receives the signature: <see cref="SignatureSize"/> bytes.</param>

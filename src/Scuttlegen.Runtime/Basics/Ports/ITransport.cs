@@ -19,6 +19,12 @@ public interface ITransport : IAsyncDisposable
     /// </summary>
     bool StaysOnDevice => false;
 
+    /// <summary>Whether the medium reaches only stores of this process, so that it is no network.</summary>
+    internal bool IsInProcess => false;
+
+    /// <summary>Whether the transport was told the address of a peer.</summary>
+    internal bool DialsPeer => false;
+
     /// <summary>
     /// Connects a store to the other peers of that store. Returns immediately, even if the medium cannot be reached. In that case, the
     /// transport keeps trying in the background, with growing pauses. It tells <paramref name="receiver"/> whether it is connected.
@@ -121,6 +127,9 @@ public interface ITransportReceiver
     /// </summary>
     /// <param name="reason">A sentence for people: who is missing.</param>
     void OnAlone(string reason) => OnDisconnected(reason);
+
+    /// <summary>The store's <see cref="StoreOptions.Room"/>, which its id does not show; <see langword="null"/> if it is unknown.</summary>
+    internal string? Room => null;
 
     /// <summary>
     /// The server answers, but does not let this peer in. The transport keeps trying. The store remembers the refusal until

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Scuttlegen.Storage;
-using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
@@ -8,7 +7,7 @@ namespace Scuttlegen;
 /// The default storage. It keeps feeds in memory, so they are lost when the process ends. A store that is opened later on the same instance
 /// continues where the previous one stopped.
 /// </summary>
-public sealed class InMemoryFeedStorage : IFeedStorage, ICutStorage, IKeyValueStorage, IErasableStorage
+public sealed class InMemoryFeedStorage : IFeedStorage
 {
     private readonly List<StoredBatch> _batches = [];
     private readonly Dictionary<Source, StoredProof> _proofs = [];
@@ -118,7 +117,7 @@ public sealed class InMemoryFeedStorage : IFeedStorage, ICutStorage, IKeyValueSt
         {
             var covered = (_cut is { IsLost: false } ? _cut.Covered : []).ToDictionary(static part => part.Source);
             return ReadAsync(
-                [.. _batches.Where(batch => !covered.GetValueOrDefault(batch.Source).Covers(LastSequenceOf(batch)))], cancellationToken);
+                [.. _batches.Where(batch => !covered.GetValueOrDefault(batch.Source).Covers(batch.ReadLastSequence()))], cancellationToken);
         }
     }
 
@@ -132,7 +131,7 @@ public sealed class InMemoryFeedStorage : IFeedStorage, ICutStorage, IKeyValueSt
         lock (_gate)
         {
             _cut = cut;
-            _batches.RemoveAll(batch => forgotten.TryGetValue(batch.Source, out var last) && LastSequenceOf(batch) <= last);
+            _batches.RemoveAll(batch => forgotten.TryGetValue(batch.Source, out var last) && batch.ReadLastSequence() <= last);
         }
 
         return ValueTask.CompletedTask;
@@ -177,7 +176,7 @@ public sealed class InMemoryFeedStorage : IFeedStorage, ICutStorage, IKeyValueSt
         }
     }
 
-    ValueTask IErasableStorage.DeleteAsync(CancellationToken cancellationToken)
+    ValueTask IFeedStorage.DeleteAsync(CancellationToken cancellationToken)
     {
         lock (_gate)
         {
@@ -202,8 +201,6 @@ public sealed class InMemoryFeedStorage : IFeedStorage, ICutStorage, IKeyValueSt
 
     private Dictionary<string, byte[]> Values =>
         _isOpen ? _values : throw new InvalidOperationException("This in-memory storage is not open.");
-
-    private static ulong LastSequenceOf(in StoredBatch batch) => BatchHeader.Read(batch.Header.Span).LastSequence;
 
     private static async IAsyncEnumerable<StoredBatch> ReadAsync(
         StoredBatch[] batches, [EnumeratorCancellation] CancellationToken cancellationToken)

@@ -36,6 +36,8 @@ public sealed class InMemoryTransport : ITransport
     /// <summary>Whether frames can pass through the connection.</summary>
     public bool IsConnected => _isConnected;
 
+    bool ITransport.IsInProcess => true;
+
     /// <summary>Cuts the connection. Frames in either direction are lost until <see cref="Reconnect"/> is called.</summary>
     public void Disconnect()
     {

@@ -16,6 +16,10 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
 
     public bool StaysOnDevice => media.All(static medium => medium.Transport.StaysOnDevice);
 
+    bool ITransport.DialsPeer => media.Any(static medium => medium.Transport.DialsPeer);
+
+    bool ITransport.IsInProcess => media.All(static medium => medium.Transport.IsInProcess || medium.Transport.StaysOnDevice);
+
     public async ValueTask<ITransportLink> JoinAsync(
         StoreId store, Source self, ITransportReceiver receiver, CancellationToken cancellationToken = default)
     {
@@ -220,6 +224,8 @@ internal sealed class JoinedTransport(ImmutableArray<(ITransport Transport, bool
                 _refused = new Refused(refusal);
                 OnDisconnected(reason);
             }
+
+            string? ITransportReceiver.Room => receiver.Room;
 
             public void OnAlone(string reason)
             {

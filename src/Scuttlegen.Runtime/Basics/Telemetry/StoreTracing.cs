@@ -29,10 +29,15 @@ internal static class StoreTracing
         }
         catch (Exception exception)
         {
-            activity?.SetTag(StoreTelemetry.ErrorType, exception.GetType().FullName);
-            activity?.SetStatus(ActivityStatusCode.Error, exception.Message);
+            NoteFailure(activity, exception.GetType(), exception.Message);
             throw;
         }
+    }
+
+    public static void NoteFailure(Activity? activity, Type error, string message)
+    {
+        activity?.SetTag(StoreTelemetry.ErrorType, error.FullName);
+        activity?.SetStatus(ActivityStatusCode.Error, message);
     }
 
     /// <summary>Traces a replay that has ended.</summary>

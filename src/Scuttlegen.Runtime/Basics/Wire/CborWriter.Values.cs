@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 
 namespace Scuttlegen.Wire;
 
@@ -52,7 +53,14 @@ public ref partial struct CborWriter
     /// <summary>
     /// Writes a date and time as the unsigned integer <c>4 × ticks + kind</c> (1 to 9 bytes). Does not convert it to another time zone.
     /// </summary>
-    public void WriteDateTime(DateTime value) => WriteUInt64(((ulong)value.Ticks << 2) | (Normalizes ? 0 : (uint)value.Kind));
+    /// <param name="value">The value.</param>
+    /// <param name="expression">Leave it out: the compiler names the value for messages.</param>
+    public void WriteDateTime(DateTime value, [CallerArgumentExpression(nameof(value))] string expression = "")
+    {
+        var kind = Normalizes ? DateTimeKind.Unspecified : value.Kind;
+        if (kind == DateTimeKind.Local) Check?.LocalTime ??= expression;
+        WriteUInt64(((ulong)value.Ticks << 2) | (uint)kind);
+    }
 
     /// <summary>Writes a date and time as an array of its UTC ticks and its offset from UTC in minutes (3 to 13 bytes).</summary>
     public void WriteDateTimeOffset(DateTimeOffset value)

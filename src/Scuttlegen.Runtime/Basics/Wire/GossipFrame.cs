@@ -1,7 +1,7 @@
 namespace Scuttlegen.Wire;
 
 /// <summary>Tells a transport the purpose of a frame, so that the transport does not have to know the protocol.</summary>
-public static class GossipFrame
+internal static class GossipFrame
 {
     /// <summary>
     /// Returns the purpose of a frame. Never throws: if the bytes are not a frame that this version of Scuttlegen knows, the result is
@@ -31,7 +31,7 @@ public static class GossipFrame
 }
 
 /// <summary>The purpose of a frame.</summary>
-public enum GossipFrameUse
+internal enum GossipFrameUse
 {
     /// <summary>
     /// The frame carries updates, or information about its sender. A transport that lets updates pass in only one direction may let this

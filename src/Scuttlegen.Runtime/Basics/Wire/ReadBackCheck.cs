@@ -22,6 +22,9 @@ internal sealed class ReadBackCheck
     /// <summary>The first member that holds a default <c>ImmutableArray</c>, if any.</summary>
     public string? DefaultArray { get; set; }
 
+    /// <summary>The expression of the first <see cref="DateTime"/> of the kind <see cref="DateTimeKind.Local"/>, if any.</summary>
+    public string? LocalTime { get; set; }
+
     /// <summary>It is created on demand, so trimming removes the comparison from an application that has no such values.</summary>
     public ShownValues Shown => _shown ??= new(needsOtherFields: _isFurther);
 
@@ -45,7 +48,7 @@ internal sealed class ReadBackCheck
     public void Clear()
     {
         (Loss, _hasLazy) = (null, false);
-        DefaultArray = null;
+        (DefaultArray, LocalTime) = (null, null);
         _unverified.Clear();
         _shown = null;
         Further.Loss = null;

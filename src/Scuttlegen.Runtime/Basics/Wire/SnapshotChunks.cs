@@ -50,14 +50,14 @@ internal static class SnapshotChunks
     }
 
     /// <summary>Does the same as <see cref="HashOf"/>, with the hasher of the platform if there is one.</summary>
-    public static async Task<ChainHash> HashAsync(ChainHash? next, ReadOnlyMemory<byte> chunk, Encryption.IAsyncHasher? hasher)
+    public static async Task<ChainHash> HashAsync(ChainHash? next, ReadOnlyMemory<byte> chunk, Func<byte[], Task<byte[]>>? hasher)
     {
         if (hasher is null) return HashOf(next, chunk.Span);
 
         var input = new byte[(next is null ? 0 : ChainHash.Size) + chunk.Length];
         next?.CopyTo(input);
         chunk.CopyTo(input.AsMemory(^chunk.Length..));
-        return new ChainHash(await hasher.Sha256Async(input).ConfigureAwait(false));
+        return new ChainHash(await hasher(input).ConfigureAwait(false));
     }
 
     /// <summary>Reads the length of a snapshot.</summary>

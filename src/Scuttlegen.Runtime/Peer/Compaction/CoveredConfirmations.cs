@@ -5,7 +5,7 @@ using Scuttlegen.Sync;
 namespace Scuttlegen;
 
 /// <summary>
-/// Keeps the storage of a device within a few times its state. A host with checkpoints has its own feeds, and the snapshot has their
+/// Keeps the storage of a device within a few times its state. A host of rooms has its own feeds, and the snapshot has their
 /// result. So a device keeps only the latest of their covered batches, which a restored host may lack. It is then like one that has joined
 /// later. The updates of devices stay until a cut prunes them.
 /// </summary>

@@ -103,6 +103,18 @@ internal sealed class ConfirmationChain(ChainEnd start)
     /// <summary>Whether the chain begins with this hash, or has a confirmation with it.</summary>
     public bool Holds(UInt128 hash) => hash == _start.Hash || _steps.ContainsKey(hash);
 
+    /// <summary>Whether the chain has passed a position, and no hash that it had there fits. Before its start, it cannot tell.</summary>
+    public bool HasPassedWithout(ulong position, Predicate<UInt128> fits)
+    {
+        if (position <= _start.Position || position > End.Position) return false;
+        for (var (hash, at) = (End.Hash, End.Position); at >= position; (hash, at) = _steps[hash])
+        {
+            if (at == position && fits(hash)) return false;
+        }
+
+        return true;
+    }
+
     /// <summary>The kept confirmations that decide updates at or after a position.</summary>
     public IEnumerable<Confirmation> KeptAfter(ulong position)
     {

@@ -4,7 +4,7 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Sync;
 
 /// <summary>
-/// A host with checkpoints sends a device only its own feeds and those of the device's key. The confirmations hold copies of all accepted
+/// A host of rooms sends a device only its own feeds and those of the device's key. The confirmations hold copies of all accepted
 /// updates. Host and devices then compare a <em>confirmed digest</em>: the cut, the fork proofs and the authority's feeds. A device adds
 /// its undecided batches, so that the host asks for them.
 /// </summary>
@@ -22,7 +22,7 @@ internal sealed class ConfirmationsOnly<TState>(ModuleContext context, Confirmed
 
     public bool AwaitsHost => HearsHost && !order.Pending.IsEmpty;
 
-    private bool IsHost => context.Options.Hosting?.Checkpoints is not null && order.Authority == context.Self.Peer;
+    private bool IsHost => context.Options.Hosting is { SendsOnlyConfirmations: true } && order.Authority == context.Self.Peer;
 
     private ulong SharedDigest
     {

@@ -48,7 +48,8 @@ internal sealed class ConfirmedOrder<TState> : IUpdateOrder<TState>
         {
             throw new ArgumentException(
                 $"The store '{table.StoreName}' has an authority, which is the owner that its genesis names. "
-                + $"Set {nameof(StoreOptions)}.{nameof(StoreOptions.Genesis)} on all peers.");
+                + $"Set {nameof(StoreOptions)}.{nameof(StoreOptions.Genesis)} on all peers. "
+                + "A signed log that began without an owner cannot get one: export its state, and begin a new store with that.");
         }
 
         (_context, _table, _feeds, _own, _timeline) = (context, table, feeds, own, timeline);

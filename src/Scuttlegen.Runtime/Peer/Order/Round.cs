@@ -60,6 +60,7 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         {
             var (entry, before) = (update.Entry, state);
             var cause = FindUnfit(update, latestVersion)
+                ?? (skipsGuards ? null : ActionValidation.FindCause(table, in entry))
                 ?? Fold(judge, update with { Entry = entry with { ServerTime = date } }, ref state);
             if (cause is null && !canHandOver && IsHandedOver(state)) (cause, state) = (Rejects(update, CannotHandOver), before);
             var stamp = new Stamp(entry.Time, sources[entry.Source]);
@@ -123,6 +124,10 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
         : update.Payload?.Length > WireLimits.MaxPayloadBytes ? Rejects(update, $"it has more than {WireLimits.MaxPayloadBytes} bytes.")
         : null;
 
+    private static IEnumerable<(int Kind, object Action)> PartsOf(LogEntry entry) => entry.Action is ActionGroup group
+        ? group.Parts.Select(static part => (part.Kind, (object)part.Action))
+        : [(entry.Kind, entry.Action!)];
+
     private static UnappliedCause Rejects(PendingUpdate update, string why) => new(UnappliedReason.Authority, update.Kind, Detail: why);
 
     /// <summary>Removes the messages of exceptions. They may quote the action, and all peers keep a rejection for a long time.</summary>
@@ -137,9 +142,7 @@ internal sealed class RoundJudge<TState>(ReplayTable<TState> table, StoreId stor
     private ImmutableArray<EditPlaces> FindPlaces(in LogEntry entry, PeerId author, TState state)
     {
         if (entry.Kind == LogEntry.NoKind || !(table.MayWriteIn(state, author) || table.HasGrantIn(state, author))) return [];
-        var parts = entry.Action is ActionGroup group
-            ? group.Parts.Select(static part => (part.Kind, Action: (object)part.Action))
-            : [(entry.Kind, entry.Action!)];
+        var parts = PartsOf(entry);
         ImmutableArray<EditPlaces> places =
         [
             .. parts.Select((part, number) => new EditPlaces(number, table.GetPlaces(table.WithoutVersion(part.Kind), part.Action)))

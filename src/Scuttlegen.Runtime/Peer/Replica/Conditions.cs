@@ -60,7 +60,7 @@ internal sealed class Conditions<TState> : Module
     public override HeartbeatMessage AddTo(HeartbeatMessage heartbeat)
     {
         var authority = _replica.Authority;
-        ulong? limit = authority is not null && _replica.Table.OrdersByClock ? _replica.Parts.Feeds.LatestAcceptedTime : null;
+        ulong? limit = authority is not null && _replica.Parts.Feeds.OrdersByClock ? _replica.Parts.Feeds.LatestAcceptedTime : null;
         var condition = new PeerCondition(IsServer, Cause, authority?.Confirmer.Probation?.IsOn == true, limit)
         {
             Throttled = IsServer ? _replica.Parts.Intake.Throttled.List(_context.Now) : [],

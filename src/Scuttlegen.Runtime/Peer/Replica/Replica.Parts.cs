@@ -163,14 +163,6 @@ internal sealed partial class Replica<TState>
     public UnappliedCause? FindObstacle(int kind, object action, long wallClock, List<TState>? states = null) =>
         _actions.FindObstacle(kind, action, wallClock, states);
 
-    /// <summary>Dispatches an action, and gives a warning for the log if it is the first of its kind with a default array.</summary>
-    public Stamp Dispatch(int kind, object action, long wallClock, out string? warning)
-    {
-        var stamp = Dispatch(kind, action, wallClock);
-        warning = _actions.DefaultArrays.TakeReport();
-        return stamp;
-    }
-
     /// <inheritdoc cref="OwnActions{TState}.SignerInput"/>
     public (SignerContext Context, History<TState>? History) SignerInput(int kind, long wallClock) => _actions.SignerInput(kind, wallClock);
 

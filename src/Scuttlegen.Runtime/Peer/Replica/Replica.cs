@@ -80,25 +80,21 @@ internal sealed partial class Replica<TState>
 
         (Table, StoreId, WallClock) = (table, store, wallClock);
         var sources = new SourceTable(limit: options.Quotas.MaxSources);
-        _feeds = new FeedSet(store, self.Peer, sources, LogicalTime.LimitFor(table, options, wallClock), new Signatures(store, signer));
         _encryption = new RoomEncryption(store, cipher);
+        var timeLimit = LogicalTime.LimitFor(table, options, _encryption.IsOn, wallClock);
+        _feeds = new FeedSet(store, self.Peer, sources, timeLimit, new Signatures(store, signer));
         Context = new ModuleContext(store, options, Output, _encryption, random, secret ?? DrawSecret(random)) { Self = self };
         newIncarnation ??= () => Source.NewIncarnation(self.Peer).Incarnation;
-        var byClock = LogicalTime.For(table, options, _encryption.IsOn);
-        _own = new OwnFeed(store, _feeds, _encryption, self, newIncarnation, byClock, table.ApplicationVersion);
+        _own = new OwnFeed(store, _feeds, _encryption, self, newIncarnation, options, table.ApplicationVersion);
         _timeline = new Timeline<TState>(
             table, store, self.Peer, sources, _feeds, _encryption, options.Genesis, options.CheckCommuting, Output);
         _minimumVersion = new MinimumVersionWatch<TState>(table, Output);
         _timeline.Decoder.LaterVersionSeen = _minimumVersion.Note;
         PlainText = new PlainTextGuard<TState>(Context, table, _feeds, _timeline, () => Cuts!.IsLocked);
-        _actions = new OwnActions<TState>(table, store, _own, _timeline, PlainText)
-        {
-            // An authority judges an action in another state, in which its reducer may succeed.
-            RefusesFailures = !table.HasAuthority && options.Hosting is null,
-        };
+        _actions = new OwnActions<TState>(table, store, _own, _timeline, PlainText);
         _reissuer = new Reissuer<TState>(_feeds, _encryption, _own, _timeline, Output)
         {
-            WallClock = table.OrdersByClock ? ReadWallClock : null,
+            WallClock = _feeds.MayOrderByClock ? ReadWallClock : null,
         };
         _admissions = new Admissions<TState>(Context, table, _timeline.Decoder, Answer);
         var forks = new ForkReports(Output);
@@ -124,7 +120,7 @@ internal sealed partial class Replica<TState>
         var fingerprint = Fingerprint.Of(table);
         _gossip = new GossipProtocol(Context, _feeds, _intake, forks, fingerprint);
         _rules = new PeerRulesWatch(Context, Rules.Of(table), table.StateVersion);
-        Snapshots = new SnapshotTransfer(Context, _gossip, _feeds) { Hasher = signer as Encryption.IAsyncHasher };
+        Snapshots = new SnapshotTransfer(Context, _gossip, _feeds) { Hasher = signer?.Sha256 };
         StateHashes = new StateHashes<TState>(Context, table, fingerprint, _feeds, _timeline, () => IsSettled);
         var tracer = new DivergenceTracer<TState>(Context, StateHashes, () => IsSettled ? GetHistory() : null);
         Cuts = new CutChoice<TState>(Context, table, _feeds, Snapshots, _timeline);
@@ -192,12 +188,16 @@ internal sealed partial class Replica<TState>
 
     private bool AwaitsSnapshot => Snapshots.IsComing || Cuts.IsConverging;
 
-    /// <inheritdoc cref="OwnActions{TState}.Dispatch"/>
-    public Stamp Dispatch(int kind, object action, long wallClock)
+    /// <inheritdoc cref="OwnActions{TState}.Write"/>
+    public WriteResult Write(int kind, object action, long wallClock, bool mustTakeEffect)
     {
         Context.AssertLocked();
-        return _actions.Dispatch(kind, action, wallClock);
+        return _actions.Write(kind, action, wallClock, mustTakeEffect);
     }
+
+    /// <summary>Writes an action as a store's <c>Dispatch</c> does.</summary>
+    /// <exception cref="ActionRefusedException">The action is refused.</exception>
+    public Stamp Dispatch(int kind, object action, long wallClock) => Write(kind, action, wallClock, Table.JudgesAlone(kind)).StampOrThrow();
 
     /// <summary>Notes that the transport is connected, and sends the updates that were written while it was not.</summary>
     public void Connected(TimeSpan now)
@@ -349,7 +349,7 @@ internal sealed partial class Replica<TState>
     /// <returns>Whether this peer's logical time has gone back.</returns>
     private bool RestampAndReissue()
     {
-        if (Table.OrdersByClock && Order is not null && MayReissue && Conditions.TimeLimit is { } limit)
+        if (_feeds.OrdersByClock && Order is not null && MayReissue && Conditions.TimeLimit is { } limit)
             Restamper.FollowAuthority(Order, limit);
         var isRestampAsked = Restamper.IsDue;
         var hasTurnedBack = Table.OrdersByClock && Order is null && Restamper.EndTurn();

@@ -14,11 +14,10 @@ internal static class StoredHistory
             ? StoreId.Create(table.StoreName, options.Room, genesis)
             : StoreId.Create(table.StoreName, options.Room);
         await storage.OpenAsync(store).ConfigureAwait(false);
-        var cuts = storage as ICutStorage;
-        var cut = cuts is null ? null : await cuts.ReadCutAsync().ConfigureAwait(false);
+        var cut = await storage.ReadCutAsync().ConfigureAwait(false);
         var proofs = await storage.ReadProofsAsync().ConfigureAwait(false);
         List<StoredBatch> batches = [];
-        var stored = cut is null ? storage.ReadAsync() : cuts!.ReadAfterCutAsync();
+        var stored = cut is null ? storage.ReadAsync() : storage.ReadAfterCutAsync();
         await foreach (var batch in stored.ConfigureAwait(false)) batches.Add(batch);
 
         var self = Source.NewIncarnation(PeerId.NewRandom());

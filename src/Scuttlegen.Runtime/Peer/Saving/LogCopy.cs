@@ -51,18 +51,13 @@ internal static class LogCopy
     }
 
     /// <summary>Writes a copy to a storage that has no batches. A crash leaves none of them, so the next opening does this again.</summary>
-    /// <returns>How many updates the copy has decided; <see langword="null"/> if the storage cannot take it.</returns>
+    /// <returns>How many updates the copy has decided.</returns>
     /// <exception cref="WireFormatException">The copy is damaged.</exception>
-    public static async ValueTask<ulong?> StoreAsync(ReadOnlyMemory<byte> copy, IFeedStorage storage, CancellationToken cancellationToken)
+    public static async ValueTask<ulong> StoreAsync(ReadOnlyMemory<byte> copy, IFeedStorage storage, CancellationToken cancellationToken)
     {
         var (position, cut, batches) = Read(copy.Span);
         if (await storage.ReadAsync(cancellationToken).AnyAsync(cancellationToken).ConfigureAwait(false)) return position;
-        if (cut is not null)
-        {
-            if (storage is not ICutStorage cuts) return null;
-            await cuts.WriteCutAsync(cut, new Dictionary<Source, ulong>(), cancellationToken).ConfigureAwait(false);
-        }
-
+        if (cut is not null) await storage.WriteCutAsync(cut, new Dictionary<Source, ulong>(), cancellationToken).ConfigureAwait(false);
         if (batches is not []) await storage.AppendAsync(batches, cancellationToken).ConfigureAwait(false);
         return position;
     }

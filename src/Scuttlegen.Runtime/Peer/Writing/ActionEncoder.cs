@@ -23,8 +23,8 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
         set => _check.IsTrial = value;
     }
 
-    /// <summary>Gets the default arrays of new actions; <see langword="null"/> to ignore them.</summary>
-    public DefaultArrays? DefaultArrays { get; init; }
+    /// <summary>Whether new actions must hold no value that would harm their readers, such as a missing array or a local time.</summary>
+    public bool RefusesHarmfulValues { get; init; }
 
     /// <summary>Encodes several new actions as one payload.</summary>
     /// <param name="group">The actions.</param>
@@ -39,7 +39,7 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     public ReadOnlySpan<byte> EncodeNew(int kind, object action)
     {
         var payload = Encode(kind, action);
-        if (_check.DefaultArray is { } member) DefaultArrays?.Note(table.Kinds[kind], member);
+        if (RefusesHarmfulValues) ThrowIfHarmful(kind);
         var loss = _check.Loss ?? (_check.NeedsCopy ? CompareWithCopy(kind, payload, static notes => notes) : null);
         loss ??= _check.Further.Loss ?? (_check.NeedsFurtherCopy ? CompareWithCopy(kind, payload, static notes => notes.Further) : null);
         if (loss is null) return payload;
@@ -73,6 +73,12 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
         return writer.Length <= WireLimits.MaxPayloadBytes ? writer.Written : throw TooLarge(table.Kinds[kind], writer.Length);
     }
 
+    private void ThrowIfHarmful(int kind)
+    {
+        if (_check.DefaultArray is { } array) throw MissingArray(table.Kinds[kind], array);
+        if (_check.LocalTime is { } time) throw LocalTime(table.Kinds[kind], time);
+    }
+
     private string? CompareWithCopy(int kind, ReadOnlySpan<byte> payload, Func<ReadBackCheck, ReadBackCheck> select)
     {
         _ofCopies ??= new(table);
@@ -98,14 +104,29 @@ internal sealed class ActionEncoder<TState>(ReplayTable<TState> table)
     }
 
     private static ActionRefusedException CannotEncode(string kind, Exception exception) =>
-        new(kind, $"The action '{kind}' cannot be encoded: {exception.Message}", exception) { Invalid = InvalidValue.Of(exception) };
+        new(kind, $"The action '{kind}' cannot be encoded: {exception.Message}", InvalidValue.Of(exception), exception);
 
     private static ActionRefusedException TooLarge(string kind, int bytes) => new(
         kind,
         $"The action '{kind}' has {bytes} bytes, but an update holds at most {WireLimits.MaxPayloadBytes}. "
             + "Split it, or add large content as an attachment. If it holds an observation of a CRDT, "
-            + "dispatch one update for each part of Observe().Split().")
+            + "dispatch one update for each part of Observe().Split().",
+        InvalidValue.LargeAction);
+
+    // The log could keep such an array, but most code throws when it reads one, also the JSON serializer.
+    private static ActionRefusedException MissingArray(string kind, string member) => new(
+        kind,
+        $"In the action '{kind}', the array '{member}' is missing: it is a default ImmutableArray. Pass [] for an empty one.",
+        InvalidValue.Missing(member));
+
+    private static ActionRefusedException LocalTime(string kind, string expression)
     {
-        Invalid = InvalidValue.LargeAction,
-    };
+        var invalid = InvalidValue.LocalTime(expression);
+        var what = invalid.Member.Length == 0 ? "a DateTime" : $"'{invalid.Member}'";
+        return new(
+            kind,
+            $"In the action '{kind}', {what} is a local time, which is another instant in another time zone. Call ToUniversalTime(). "
+                + "For a date such as DateTime.Today, call DateTime.SpecifyKind(date, DateTimeKind.Unspecified).",
+            invalid);
+    }
 }

@@ -30,7 +30,8 @@ internal sealed class ActionKinds<TState>(ReplayTable<TState> table)
     /// <summary>Whether an action has to be signed asynchronously.</summary>
     public bool IsSignedAsynchronously(GroupPart part) => !table.Hooks.IsEmpty && table.Hooks[part.Kind].HasFlag(KindHooks.AsyncSigner);
 
-    private GroupPart ToPart(IGossipAction action)
+    /// <exception cref="ActionRefusedException">The store does not know the kind of the action.</exception>
+    public GroupPart ToPart(IGossipAction action)
     {
         ArgumentNullException.ThrowIfNull(action);
 

@@ -33,38 +33,40 @@ internal sealed class LogicalTime
     // their MaxClockLead.
     private readonly ulong _latest;
 
-    private LogicalTime(int perSecond, bool ordersByClock, ulong maxClockLead)
+    private LogicalTime(int perSecond, int stepsPerSecond, ulong maxClockLead)
     {
-        (_perSecond, _stepsPerSecond, OrdersByClock) = (perSecond, ordersByClock ? 1000 : 4, ordersByClock);
+        (_perSecond, _stepsPerSecond) = (perSecond, stepsPerSecond);
         _latest = Math.Min(StoreOptions.ClockLeadFor(perSecond), maxClockLead) / 4 * 3;
     }
 
-    /// <summary>Whether the order itself has to follow the clock. If so, a peer without a transport uses the clock, too.</summary>
-    public bool OrdersByClock { get; }
+    /// <summary>The rule of a store that orders by the clock. A room keeps a higher rate, because its times never go back.</summary>
+    public static LogicalTime InMilliseconds(StoreOptions options) =>
+        new(Math.Max(options.LogicalTimePerSecond ?? 0, OrderingPerSecond), stepsPerSecond: 1000, ulong.MaxValue);
 
-    /// <summary>The rule that a store and its options ask for; <see langword="null"/> if the clock must not be used.</summary>
+    /// <summary>The rule of all other stores; <see langword="null"/> if the clock must not be used.</summary>
     /// <remarks>
     /// Logical times are never encrypted. So in an encrypted room they must not reveal when an update was written, unless the application
     /// allows that.
     /// </remarks>
-    public static LogicalTime? For<TState>(ReplayTable<TState> table, StoreOptions options, bool isEncrypted) =>
-        table.OrdersByClock ? InMilliseconds(options)
-        : isEncrypted && options.LogicalTimePerSecond is null ? null
-        : new LogicalTime(options.LogicalTimePerSecond ?? DefaultPerSecond, ordersByClock: false, options.MaxClockLead);
+    public static LogicalTime? Roughly(StoreOptions options, bool isEncrypted) => isEncrypted && options.LogicalTimePerSecond is null
+        ? null
+        : new LogicalTime(options.LogicalTimePerSecond ?? DefaultPerSecond, stepsPerSecond: 4, options.MaxClockLead);
 
     /// <summary>The limit for the times that a peer accepts from others.</summary>
     /// <param name="table">The store's replay table.</param>
     /// <param name="options">The store's options.</param>
+    /// <param name="isEncrypted">Whether the room has a key.</param>
     /// <param name="wallClock">Returns the milliseconds since the Unix epoch; <see langword="null"/> if the peer has no clock.</param>
     /// <remarks>
     /// A keeper cannot know whether its store orders by the clock. A flag in a batch would not tell it, because any stranger could set that
     /// flag. So a keeper accepts the times of both kinds of stores. Each peer with the store's code still applies its own limit.
     /// </remarks>
-    public static TimeLimit LimitFor<TState>(ReplayTable<TState> table, StoreOptions options, Func<long>? wallClock)
+    public static TimeLimit LimitFor<TState>(ReplayTable<TState> table, StoreOptions options, bool isEncrypted, Func<long>? wallClock)
     {
-        if (!table.OrdersByClock && !table.IsKeeper) return new TimeLimit(options.MaxClockLead);
+        var clockOrderFrom = ClockOrderFrom(table, options, isEncrypted);
+        if (clockOrderFrom == ulong.MaxValue && !table.IsKeeper) return new TimeLimit(options.MaxClockLead);
         var scale = InMilliseconds(options);
-        return new TimeLimit(options.MaxClockLead) { Clock = Now, FollowsLog = table.IsKeeper };
+        return new TimeLimit(options.MaxClockLead) { Clock = Now, ClockOrderFrom = clockOrderFrom };
 
         // A clock before the beginning is not set, as on a device that has lost its battery. Its peer accepts the time of any clock.
         ulong Now() => wallClock?.Invoke() is long now and >= Beginning ? scale.At(now) : scale._latest;
@@ -77,7 +79,12 @@ internal sealed class LogicalTime
         return Math.Min((ulong)(steps * _perSecond / _stepsPerSecond), _latest);
     }
 
-    // A room that had a higher rate before keeps it, because its times would otherwise be ahead of the clock.
-    private static LogicalTime InMilliseconds(StoreOptions options) =>
-        new(Math.Max(options.LogicalTimePerSecond ?? 0, OrderingPerSecond), ordersByClock: true, ulong.MaxValue);
+    private static ulong ClockOrderFrom<TState>(ReplayTable<TState> table, StoreOptions options, bool isEncrypted)
+    {
+        if (table.OrdersByClock) return 0;
+        if (!table.HasDefaultOrder || isEncrypted) return ulong.MaxValue;
+
+        // The store may have had the switch by default, before it got its authority. Only then has its time passed this lead.
+        return Math.Max(options.MaxClockLead, StoreOptions.ClockLeadFor(DefaultPerSecond));
+    }
 }

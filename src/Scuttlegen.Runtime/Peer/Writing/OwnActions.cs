@@ -4,7 +4,7 @@ using Scuttlegen.Wire;
 
 namespace Scuttlegen;
 
-/// <summary>Dispatches this peer's own actions: signs, encodes, stamps, verifies, reduces and logs them.</summary>
+/// <summary>Writes this peer's own actions: signs, encodes, stamps, checks, reduces and logs them. All writes share these checks.</summary>
 /// <param name="table">The store's codecs, signers and verifiers.</param>
 /// <param name="store">The store and room.</param>
 /// <param name="own">Stamps the updates, and holds them until they are durable.</param>
@@ -13,74 +13,42 @@ namespace Scuttlegen;
 internal sealed class OwnActions<TState>(
     ReplayTable<TState> table, StoreId store, OwnFeed own, Timeline<TState> timeline, PlainTextGuard<TState> plainText)
 {
-    private readonly ActionEncoder<TState> _encoder = new(table) { DefaultArrays = new() };
+    private readonly ActionEncoder<TState> _encoder = new(table) { RefusesHarmfulValues = true };
     private readonly ImmutableArray<KindHooks> _hooks = table.Hooks;
-    private readonly ReducerThrewHandler _refuse = (in entry, exception) =>
-        throw ActionRefusedException.Thrown(table.NameOf(entry.Kind), "reducer or guard", exception);
-
-    /// <summary>Whether an action is refused if a reducer or guard throws. Otherwise it is logged, and changes nothing.</summary>
-    public bool RefusesFailures { get; init; }
 
     /// <summary>The role that recent attempts to write have lacked, if any.</summary>
     public AccessRole LackedRole { get; private set; }
 
-    public DefaultArrays DefaultArrays => _encoder.DefaultArrays!;
-
     /// <summary>Reduces an action and logs it. An action of a local kind is only reduced: it is neither stored nor sent.</summary>
-    /// <exception cref="ActionRefusedException">
-    /// The action cannot be encoded or is too large; its signer or verifier refused it; or memory or stack ran out while it was reduced.
-    /// </exception>
+    /// <param name="kind">The index of the action's kind in the store's table.</param>
+    /// <param name="action">The action.</param>
+    /// <param name="wallClock">The time, in milliseconds since the Unix epoch.</param>
+    /// <param name="mustTakeEffect">
+    /// Whether the action is refused if a guard says no, or a reducer throws. Otherwise it is logged, for an authority to judge.
+    /// </param>
     /// <exception cref="HistoryHaltedException">The history is halted.</exception>
     /// <exception cref="OverflowException">The logical clock or the feed's sequences are exhausted.</exception>
-    /// <returns>The stamp of the new update.</returns>
-    public Stamp Dispatch(int kind, object action, long wallClock)
+    public WriteResult Write(int kind, object action, long wallClock, bool mustTakeEffect)
     {
         if (timeline.Halt is { } reason) throw new HistoryHaltedException(reason);
         NoteAttempt(kind, action, AccessRole.Writer);
-        var (tag, judged) = action is ActionGroup group ? (group.Tag, group.Judged) : default;
-        if (judged is not null && FindObstacle(kind, action, wallClock, states: null) is { } cause)
-        {
-            judged(cause);
-            throw new ActionRefusedException(cause.Kind ?? ActionGroup.Kind, cause.Message);
-        }
-
+        var group = action as ActionGroup;
         Unwrap(ref kind, ref action);
         _encoder.IsTrial = false;
-        DefaultArrays.BeginUpdate(refuses: false);
-        var entry = ToEntry(kind, action, wallClock, out var payload);
+        if (Check(kind, action, wallClock, states: null, out var draft) is { } refusal) return WriteResult.Refused(refusal);
+        if (mustTakeEffect && draft.Prediction is { } cause) return WriteResult.Refused(cause);
+
+        // The entry belongs at the end of the history, because its logical time is later than all others there. One without effect is
+        // folded again, which raises the events that tell of it.
+        var entry = draft.Entry;
+        if (draft.Prediction is null) timeline.Append(in entry, draft.State);
+        else timeline.Append(in entry);
 
         // An entry without a sequence belongs to a local action.
-        var (isLocal, time) = (entry.Sequence == 0, entry.Time);
-        if (!isLocal && !_hooks.IsEmpty) ThrowIfRefused(in entry);
-
-        // The entry belongs at the end of the history, because its logical time is later than all others there.
-        try
-        {
-            timeline.Append(in entry, RefusesFailures ? _refuse : null);
-        }
-        catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
-        {
-            // Memory or stack ran out. The same reducer may succeed on a peer that has more, and the states would then differ. So do not
-            // log this action. Other exceptions of a reducer occur on every peer alike, so RefusesFailures decides about those.
-            throw ActionRefusedException.Thrown(table.NameOf(kind), "reducer", exception);
-        }
-
-        if (isLocal)
-        {
-            own.NoteLocal(time);
-        }
-        else
-        {
-            timeline.Decoder.Used.Note(kind, entry.Action);
-            if (tag.MaxSize == 0) own.Outbox.Add(table.NameOf(kind), time, entry.WallClock, payload);
-            else own.Outbox.AddTagged(table.NameOf(kind), time, entry.WallClock, payload, tag);
-
-            // If verifiers read the earlier updates of a feed, keep this update for them: they need it to judge the later ones.
-            if (timeline.Decoder.Verifier.ReadsFeeds) timeline.Decoder.Verifier.NoteOwn(in entry, own.Source);
-        }
-
-        judged?.Invoke(null);
-        return new Stamp(time, own.Source);
+        if (entry.Sequence == 0) own.NoteLocal(entry.Time);
+        else Log(kind, in entry, draft.Payload, group?.Tag ?? default);
+        group?.Logged?.Invoke();
+        return new WriteResult(new Stamp(entry.Time, own.Source));
     }
 
     /// <summary>Finds out whether an action would take effect if it were dispatched now. Changes nothing.</summary>
@@ -90,38 +58,11 @@ internal sealed class OwnActions<TState>(
     {
         // A reader may ask in order to disable a button. But a service without any role asks, and then turns its client away.
         NoteAttempt(kind, action, AccessRole.Reader);
-        DefaultArrays.BeginUpdate(refuses: action is ActionGroup { RefusesDefaultArrays: true });
         Unwrap(ref kind, ref action);
-        var name = table.NameOf(kind);
-        if (timeline.Halt is { } reason) return new UnappliedCause(UnappliedReason.Halted, name, Detail: UnappliedCause.Describe(reason));
-        try
-        {
-            _encoder.IsTrial = true;
-            var entry = ToEntry(kind, action, wallClock, out _);
-            if (entry.Sequence > 0 && timeline.Decoder.Verifier.FindRefusal(in entry, own.Source) is { } refusal)
-            {
-                var detail = refusal.Exception is { } thrown ? UnappliedCause.Describe(thrown) : null;
-                return new UnappliedCause(UnappliedReason.Verifier, refusal.Kind, refusal.Verifier, detail)
-                {
-                    Details = new(refusal.Exception),
-                };
-            }
-
-            var state = timeline.State;
-            var judge = new UpdateJudge<TState>(table, timeline.NewContext()) { States = states, KeepsExceptions = true };
-            return judge.Fold(in entry, ref state);
-        }
-        catch (ActionRefusedException refused)
-        {
-            return new UnappliedCause(UnappliedReason.NotLogged, name, Detail: refused.Message)
-            {
-                Details = new(refused.InnerException, refused.Invalid),
-            };
-        }
-        catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
-        {
-            return new UnappliedCause(UnappliedReason.NotLogged, name, Detail: UnappliedCause.Describe(exception));
-        }
+        if (timeline.Halt is { } reason)
+            return new UnappliedCause(UnappliedReason.Halted, table.NameOf(kind), Detail: UnappliedCause.Describe(reason));
+        _encoder.IsTrial = true;
+        return Check(kind, action, wallClock, states, out var draft) ?? draft.Prediction;
     }
 
     /// <summary>The arguments for the signer of an update that is written at <paramref name="wallClock"/>.</summary>
@@ -136,6 +77,63 @@ internal sealed class OwnActions<TState>(
     private static void Unwrap(ref int kind, ref object action)
     {
         if (action is ActionGroup { Parts: [var only] }) (kind, action) = (only.Kind, only.Action);
+    }
+
+    /// <summary>Makes the next update, and tries it in the present state.</summary>
+    /// <returns>Why the update must not be logged, whoever judges it.</returns>
+    private UnappliedCause? Check(int kind, object action, long wallClock, List<TState>? states, out Draft draft)
+    {
+        draft = default;
+        try
+        {
+            var entry = ToEntry(kind, action, wallClock, out var payload);
+            if ((ActionValidation.FindCause(table, in entry) ?? AskVerifiers(in entry)) is { } refusal) return refusal;
+            var hasEnded = timeline.TryFold(in entry, _encoder.IsTrial, out var state, out var mistake);
+            if (mistake is not null) return NotLogged(kind, mistake);
+
+            // A refused update leaves the state as it is. So only then is the judge needed, who is slower.
+            var hasEffect = hasEnded && (!table.HasGuards || IsNew(state));
+            draft = new Draft(entry, payload, state, hasEffect && states is null ? null : Judge(in entry, states));
+            return null;
+        }
+        catch (ActionRefusedException refused)
+        {
+            return refused.Cause;
+        }
+        catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
+        {
+            // Memory or stack ran out. The same code may succeed on a peer that has more, and the states would then differ.
+            return NotLogged(kind, $"Checking and reducing it threw {UnappliedCause.Describe(exception)}", exception);
+        }
+    }
+
+    private bool IsNew(TState state) => !typeof(TState).IsValueType && !ReferenceEquals(state, timeline.State);
+
+    private UnappliedCause NotLogged(int kind, string reason, Exception? thrown = null) =>
+        UnappliedCause.NotLogged(table.NameOf(kind), $"The action '{table.NameOf(kind)}' was not logged. {reason}", thrown);
+
+    private UnappliedCause? AskVerifiers(in LogEntry entry)
+    {
+        if (entry.Sequence == 0 || _hooks.IsEmpty) return null;
+        if (timeline.Decoder.Verifier.FindRefusal(in entry, own.Source) is not { } refusal) return null;
+        var detail = refusal.Exception is { } thrown ? UnappliedCause.Describe(thrown) : null;
+        return new UnappliedCause(UnappliedReason.Verifier, refusal.Kind, refusal.Verifier, detail) { Details = new(refusal.Exception) };
+    }
+
+    private UnappliedCause? Judge(in LogEntry entry, List<TState>? states)
+    {
+        var state = timeline.State;
+        return new UpdateJudge<TState>(table, timeline.NewContext()) { States = states, KeepsExceptions = true }.Fold(in entry, ref state);
+    }
+
+    private void Log(int kind, in LogEntry entry, ReadOnlySpan<byte> payload, BatchTag tag)
+    {
+        timeline.Decoder.Used.Note(kind, entry.Action);
+        if (tag.MaxSize == 0) own.Outbox.Add(table.NameOf(kind), entry.Time, entry.WallClock, payload);
+        else own.Outbox.AddTagged(table.NameOf(kind), entry.Time, entry.WallClock, payload, tag);
+
+        // If verifiers read the earlier updates of a feed, keep this update for them: they need it to judge the later ones.
+        if (timeline.Decoder.Verifier.ReadsFeeds) timeline.Decoder.Verifier.NoteOwn(in entry, own.Source);
     }
 
     private void NoteAttempt(int kind, object action, AccessRole wanted)
@@ -204,31 +202,23 @@ internal sealed class OwnActions<TState>(
         }
         catch (Exception exception)
         {
-            throw ActionRefusedException.Thrown(table.NameOf(kind), "signer", exception);
+            throw ActionRefusedException.SignerThrew(table.NameOf(kind), exception);
         }
 
         return signed ?? throw ActionRefusedException.SignedAsNull(table.NameOf(kind));
     }
 
-    /// <summary>Asks the verifiers whether they accept a new update of this peer.</summary>
-    /// <exception cref="ActionRefusedException">A verifier refused the update or threw.</exception>
-    private void ThrowIfRefused(in LogEntry entry)
+    /// <summary>An update that may be logged.</summary>
+    private readonly ref struct Draft(LogEntry entry, ReadOnlySpan<byte> payload, TState state, UnappliedCause? prediction)
     {
-        VerifierRefusal? refusal;
-        try
-        {
-            refusal = timeline.Decoder.Verifier.FindRefusal(in entry, own.Source);
-        }
-        catch (Exception exception) when (Exhaustion.IsCauseOf(exception))
-        {
-            throw ActionRefusedException.Thrown(table.NameOf(entry.Kind), "verifier", exception);
-        }
+        public LogEntry Entry { get; } = entry;
 
-        if (refusal is null) return;
-        throw new ActionRefusedException(
-            refusal.Kind,
-            $"The action '{refusal.Kind}' was not logged: {refusal.Reason}, so it would change nothing on any peer. "
-                + "Dispatch only actions that the verifier accepts.",
-            refusal.Exception);
+        public ReadOnlySpan<byte> Payload { get; } = payload;
+
+        /// <summary>The state after the update.</summary>
+        public TState State { get; } = state;
+
+        /// <summary>Why the update has no effect in the present state; <see langword="null"/> if it has one.</summary>
+        public UnappliedCause? Prediction { get; } = prediction;
     }
 }

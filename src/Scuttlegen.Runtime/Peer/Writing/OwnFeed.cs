@@ -17,7 +17,8 @@ internal sealed class OwnFeed : IConfirmingFeed
     private readonly Func<ulong> _newIncarnation;
     private readonly Func<Batch, Batch> _encrypt;
     private readonly Func<Batch, ChainHash, Batch> _sign;
-    private readonly LogicalTime? _byClock;
+    private readonly LogicalTime _inMilliseconds;
+    private readonly LogicalTime? _roughly;
 
     // The logical time of the last local action.
     private ulong _lastLocalTime;
@@ -32,7 +33,7 @@ internal sealed class OwnFeed : IConfirmingFeed
     /// <param name="encryption">Encrypts the batches, if the room has a key.</param>
     /// <param name="source">The source under which this peer writes.</param>
     /// <param name="newIncarnation">Draws the <see cref="Source.Incarnation"/> of a new source.</param>
-    /// <param name="byClock">Derives the lowest logical time from the clock; <see langword="null"/> to ignore the clock.</param>
+    /// <param name="options">Say how the logical time follows the clock.</param>
     /// <param name="version">The version of the application.</param>
     public OwnFeed(
         StoreId store,
@@ -40,10 +41,11 @@ internal sealed class OwnFeed : IConfirmingFeed
         RoomEncryption encryption,
         Source source,
         Func<ulong> newIncarnation,
-        LogicalTime? byClock,
+        StoreOptions options,
         int version)
     {
-        (_store, _feeds, _encryption, _newIncarnation, _byClock) = (store, feeds, encryption, newIncarnation, byClock);
+        (_store, _feeds, _encryption, _newIncarnation) = (store, feeds, encryption, newIncarnation);
+        (_inMilliseconds, _roughly) = (LogicalTime.InMilliseconds(options), LogicalTime.Roughly(options, encryption.IsOn));
         _encrypt = batch => _encryption.Encrypt(Source, batch);
         _sign = (batch, after) => _feeds.Signatures.Sign(Source, batch, after);
         Feed = feeds.GetOrAdd(source);
@@ -82,8 +84,8 @@ internal sealed class OwnFeed : IConfirmingFeed
     /// <summary>The latest logical time that this peer knows.</summary>
     public ulong LastTime => Math.Max(_lastLocalTime, Math.Max(_feeds.LastTime, Outbox.LastTime));
 
-    /// <inheritdoc cref="LogicalTime.At"/>
-    public ulong TimeAt(long wallClock) => _byClock?.At(wallClock) ?? 0;
+    /// <summary>The logical time that a wall-clock time stands for in a store that orders by the clock.</summary>
+    public ulong TimeAt(long wallClock) => _inMilliseconds.At(wallClock);
 
     /// <summary>Goes on from an earlier logical time, or from the last one of the feeds. The outbox must be empty.</summary>
     /// <returns>The latest time that a local action may keep.</returns>
@@ -103,7 +105,8 @@ internal sealed class OwnFeed : IConfirmingFeed
     {
         var last = LastTime;
         if (last >= ulong.MaxValue - 1) throw new OverflowException("The logical clock is exhausted: no later update can be stamped.");
-        return _byClock is null || (HasNoTransport && !_byClock.OrdersByClock) ? last + 1 : Math.Max(last + 1, _byClock.At(wallClock));
+        if (_feeds.OrdersByClock) return Math.Max(last + 1, TimeAt(wallClock));
+        return _roughly is null || HasNoTransport ? last + 1 : Math.Max(last + 1, _roughly.At(wallClock));
     }
 
     public void WriteConfirmation(byte[] payload, long wallClock)

@@ -86,13 +86,17 @@ internal sealed class Reissuer<TState>(
     private void ReportLeftBehind(Source source)
     {
         var forgotten = LastForgottenOf(source);
-        var left = feeds.Evidence.Of(source).Where(batch => batch.Batch.Header.FirstSequence <= forgotten).ToList();
+        ReportLeftBehind(source, [.. feeds.Evidence.Of(source).Where(batch => batch.Batch.Header.FirstSequence <= forgotten)], forgotten);
+    }
+
+    private void ReportLeftBehind(Source source, List<ChainedBatch> left, ulong lastSequence)
+    {
         var entries = new List<LogEntry>();
         foreach (var batch in left.Where(batch => _leftBehind.Add(batch.After.Prefix)))
             timeline.Decoder.DecodeBatch(batch.Batch, source, feeds.GetOrAdd(source).Index, entries);
 
         // A batch may begin in the forgotten part and end after it. Its later updates are written again.
-        entries.RemoveAll(entry => entry.Sequence > forgotten || ReferenceEquals(entry.Action, UnappliedCause.Confirmation));
+        entries.RemoveAll(entry => entry.Sequence > lastSequence || ReferenceEquals(entry.Action, UnappliedCause.Confirmation));
         if (entries.Count == 0) return;
         output.Raise(new UpdatesLeftBehind(
             source, entries.Count, [.. entries.Where(entry => entry.Cause is null).Select(entry => entry.Action!)]));
@@ -100,6 +104,11 @@ internal sealed class Reissuer<TState>(
 
     private IEnumerable<ChainedBatch> ToReissue(Source source) =>
         feeds.Evidence.Of(source).Where(batch => batch.Batch.Header.LastSequence > LastForgottenOf(source));
+
+    /// <summary>Whether a batch is the inverse of an update that is lost, because a rival cut has deleted it.</summary>
+    private bool UndoesLost(Source source, BatchHeader header) => BatchTag.FindUndone(header) is { } undone
+        && undone > feeds.GetOrAdd(source).LastTime
+        && !feeds.Evidence.Of(source).Any(batch => batch.Batch.Header.BaseTime <= undone && undone <= batch.Batch.Header.LastTime);
 
     private ulong LastForgottenOf(Source source) => feeds.GetOrAdd(source).Covered?.Forgotten ?? 0;
 
@@ -136,6 +145,11 @@ internal sealed class Reissuer<TState>(
             // A clone may have written the update again without its place. That does not replace a re-issue that had the place.
             var claimsAgain = header.Place is { } claimed && !feeds.IsTooFarAhead(claimed.After(i).Time, own.LastTime);
             if (timeline.Reissues.Exists(origin, withPlace: claimsAgain) || feeds.Holds(origin)) continue;
+            if (UndoesLost(source, header))
+            {
+                ReportLeftBehind(source, [cutOff], header.LastSequence);
+                return;
+            }
 
             // Skip a payload that exceeds the limit; only a forged one can. It might not fit into a batch whose header also names an
             // origin.

@@ -31,6 +31,9 @@ internal sealed class Restamper<TState>(
     /// <summary>The feeds of this peer's key that end after a logical time.</summary>
     public IEnumerable<Feed> OwnFeedsAfter(ulong time) => feeds.EndingAfter(time).Where(feed => feed.Source.Peer == own.Source.Peer);
 
+    /// <summary>The latest logical time that a peer with this clock accepts.</summary>
+    public ulong LatestAcceptedAt(long wallClock) => ulong.CreateSaturating((UInt128)own.TimeAt(wallClock) + context.Options.MaxClockLead);
+
     /// <summary>Asks a store without an authority to restamp in one of its next turns.</summary>
     public RestampRequest Request() => _request ??= new RestampRequest();
 
@@ -78,7 +81,7 @@ internal sealed class Restamper<TState>(
         if ((request.Obstacle = FindObstacle(latest)) is not null || own.LastTime <= latest) return true;
         var count = BatchesAfter(latest).Sum(static item => item.Batch.Header.Count);
         if (own.Feed.LastTime > latest) own.Outbox.LeaveStoringBehind();
-        ForkAfter(latest, "its clock was far ahead, and the application has asked for new stamps");
+        ForkAfter(latest, "its clock was far ahead, so other peers do not accept its stamps");
         if (OwnFeedsAfter(latest).Any()) request.Obstacle = "The store has no room for another fork proof.";
         (request.Count, _mayTurnBack) = (count, true);
         return true;

@@ -1,4 +1,3 @@
-using Scuttlegen.Encryption;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen;

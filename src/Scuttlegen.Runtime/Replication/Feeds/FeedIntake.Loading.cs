@@ -187,7 +187,9 @@ internal sealed partial class FeedIntake
         TryResolveLoaded(stored.Source, header.FirstSequence - 1, stored.ChainBefore, out var before)
             ? before
             : throw new InvalidDataException(
-                $"A stored batch of source {stored.Source} from sequence {header.FirstSequence} on does not follow any stored batch.");
+                $"A stored batch of source {stored.Source} from sequence {header.FirstSequence} on does not follow any stored batch. "
+                + "The storage has lost batches or its snapshot. Restore a backup. "
+                + "If it is your own, and kept no cuts before Scuttlegen 0.10.0, follow the step in the changelog.");
 
     /// <summary>
     /// Gets the whole chain hash after <paramref name="sequence"/> from its first 8 bytes, <paramref name="prefix"/>. The sequence must be

@@ -9,8 +9,14 @@ internal sealed partial class FeedSet
     /// <summary>The peer whose times are always accepted: the authority.</summary>
     public PeerId? TimeKeeper { get; set; }
 
+    /// <summary>Whether the store orders by the clock, because its attribute says so, or because its log was written so.</summary>
+    public bool OrdersByClock => LastTime >= _timeLimit.ClockOrderFrom;
+
+    /// <summary>Whether the store orders by the clock, or may come to do so.</summary>
+    public bool MayOrderByClock => _timeLimit.ClockOrderFrom < ulong.MaxValue;
+
     /// <summary>Whether the store orders by the clock, and this peer goes on from the authority's times whatever its clock says.</summary>
-    public bool FollowsTimeKeeper => !_timeLimit.FollowsLog && TimeKeeper is not null;
+    public bool FollowsTimeKeeper => OrdersByClock && TimeKeeper is not null;
 
     /// <summary>The latest time that a batch of any other peer may have now.</summary>
     public ulong LatestAcceptedTime => Math.Max(_timeLimit.Latest(LastTime, _cutTime), LatestAfterTimeKeeper);

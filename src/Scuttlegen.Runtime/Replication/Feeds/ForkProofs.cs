@@ -6,16 +6,10 @@ namespace Scuttlegen;
 /// </summary>
 internal sealed class ForkProofs
 {
-    /// <summary>The most proofs that are kept. Proofs about further sources are refused.</summary>
-    public const int MaxCount = 4096;
-
-    /// <summary>
-    /// The most bytes that all proofs may have together. Proofs that exceed this are refused. Most proofs have some 250 bytes.
-    /// </summary>
-    public const int MaxBytes = 8 * 1024 * 1024;
-
     private readonly SortedDictionary<Source, ForkProof> _proofs = [];
-    private int _bytes;
+
+    // Most proofs have some 250 bytes.
+    private readonly AuthorShares _count = new(each: 64, common: 4096), _bytes = new(each: 128 << 10, common: 8 << 20);
 
     public int Count => _proofs.Count;
 
@@ -38,11 +32,12 @@ internal sealed class ForkProofs
     public bool TryAdd(ForkProof proof)
     {
         var held = Of(proof.Source);
-        var bytes = _bytes + proof.Bytes.Length - (held?.Bytes.Length ?? 0);
-        if (bytes > MaxBytes || (held is null && _proofs.Count >= MaxCount)) return false;
+        var (author, count, bytes) = (proof.Source.Peer, held is null ? 1 : 0, proof.Bytes.Length - (held?.Bytes.Length ?? 0));
+        if (!_count.HasRoom(author, count) || !_bytes.HasRoom(author, bytes)) return false;
+        _count.Take(author, count);
+        _bytes.Take(author, bytes);
         DigestHash ^= (held?.Hash ?? 0) ^ proof.Hash;
         _proofs[proof.Source] = proof;
-        _bytes = bytes;
         return true;
     }
 }

@@ -14,10 +14,10 @@ internal sealed class TimeLimit(ulong maxLead)
     public Func<ulong>? Clock { get; init; }
 
     /// <summary>
-    /// Whether the lead may count from the latest known time. If so, each accepted batch moves the limit, so a stranger can push the time
-    /// ahead step by step.
+    /// The store orders by the clock once its log has reached this time: 0 if it always does. Before that, the lead may also count from the
+    /// latest known time. Then each accepted batch moves the limit, so a stranger can push the time ahead step by step.
     /// </summary>
-    public bool FollowsLog { get; init; } = true;
+    public ulong ClockOrderFrom { get; init; } = ulong.MaxValue;
 
     /// <summary>Says why a time is too far ahead; <see langword="null"/> if it is not.</summary>
     /// <param name="time">The time to judge.</param>
@@ -39,5 +39,6 @@ internal sealed class TimeLimit(ulong maxLead)
     /// <summary>The latest time in which <see cref="FindFault"/> finds none.</summary>
     public ulong Latest(ulong lastTime, ulong cutTime) => ulong.CreateSaturating((UInt128)StartOf(lastTime, cutTime) + maxLead);
 
-    private ulong StartOf(ulong lastTime, ulong cutTime) => Math.Max(FollowsLog ? lastTime : cutTime, Clock?.Invoke() ?? 0);
+    private ulong StartOf(ulong lastTime, ulong cutTime) =>
+        Math.Max(lastTime < ClockOrderFrom ? lastTime : cutTime, Clock?.Invoke() ?? 0);
 }

@@ -32,7 +32,8 @@ internal sealed partial class GossipProtocol
     /// <summary>Whether heartbeats would reach nobody. A connection, a member or an update ends that at once.</summary>
     private bool IsResting => _alone.Intervals == RestingIntervals && IsAloneAndUnchanged;
 
-    private bool IsAloneAndUnchanged => _context.Options.Hosting is not null && !ReachesEveryPeer
+    // A reader is no member, because the room takes none of its heartbeats. Only its connection shows it.
+    private bool IsAloneAndUnchanged => _context.Options.Hosting is not null && !ReachesEveryPeer && !_context.IsConnected
         && Members.Count == 0 && !_isHeartbeatWanted && _alone.Digest == _feeds.DigestHash;
 
     public void SendHeartbeatNow() => SendHeartbeat(Slowness);

@@ -1,4 +1,3 @@
-using Scuttlegen.Encryption;
 using Scuttlegen.Storage;
 using Scuttlegen.Wire;
 
@@ -30,7 +29,12 @@ internal static class SnapshotPatch
     /// <returns>The snapshot; <see langword="null"/> if a room key is missing, or the result has another hash than its record.</returns>
     /// <exception cref="WireFormatException">The patch is malformed.</exception>
     public static async ValueTask<byte[]?> ApplyAsync(
-        RoomEncryption encryption, HeldSnapshot old, CutRecord next, ReadOnlyMemory<byte> patch, IAsyncHasher? hasher, IJobContext job)
+        RoomEncryption encryption,
+        HeldSnapshot old,
+        CutRecord next,
+        ReadOnlyMemory<byte> patch,
+        Func<byte[], Task<byte[]>>? hasher,
+        IJobContext job)
     {
         var (nonceSize, tagSize) = next.Key is null ? (0, 0) : (IRoomCipher.NonceSize, IRoomCipher.TagSize);
         if (patch.Length < nonceSize || next.Length < nonceSize + tagSize) return null;

@@ -1,4 +1,3 @@
-using Scuttlegen.Encryption;
 using Scuttlegen.Wire;
 
 namespace Scuttlegen.Gossip;
@@ -57,7 +56,7 @@ internal sealed class SnapshotTransfer : Module
     public bool IsComing => _fetch is { IsTaken: false } fetch && (IsConverging || fetch.IsComplete || WasAskedForLately(fetch));
 
     /// <summary>Hashes chunks in a browser.</summary>
-    public IAsyncHasher? Hasher { get; init; }
+    public Func<byte[], Task<byte[]>>? Hasher { get; init; }
 
     /// <summary>The whole snapshot that is on its way, if any.</summary>
     public SnapshotFetch? Download => _fetch is { IsComplete: false, Patch: null } ? _fetch : null;

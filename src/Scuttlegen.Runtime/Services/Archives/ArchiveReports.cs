@@ -47,8 +47,8 @@ internal sealed partial class ArchiveReports(IArchivedStore store, ILogger logge
     /// <summary>Says that the store closes although the archive has not confirmed all updates of this peer.</summary>
     public void NoteUnconfirmed()
     {
-        // If no other peer was met, the updates are still pending, and the store warns of that.
-        if (store.Joins > 0) ClosedUnarchived(logger);
+        // The store itself warns of pending updates, and of those that no other peer can have.
+        if (store.Joins > 0 && !store.HasPendingOnDisk) ClosedUnarchived(logger);
     }
 
     [LoggerMessage(1130, LogLevel.Warning, "This peer does not take entry {Position} of the archive, in the feed {Source}: {Reason}.")]

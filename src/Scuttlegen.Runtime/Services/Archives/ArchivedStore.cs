@@ -15,6 +15,9 @@ internal interface IArchivedStore
     /// <summary>How often another peer has joined.</summary>
     long Joins { get; }
 
+    /// <summary>Whether the store has a storage, and in it updates that its sync status lists as pending.</summary>
+    bool HasPendingOnDisk { get; }
+
     /// <summary>Calls a function that compares the feeds with the archive. No other thread uses the feeds meanwhile.</summary>
     T Read<T>(Func<ArchiveComparison, T> function);
 
@@ -49,6 +52,8 @@ internal sealed class ArchivedStore<TState>(StoreDriver<TState> driver) : IArchi
         new ArchiveBacklog(replica.Parts.Feeds, replica.Parts.Intake, replica.Parts.Gossip, replica.Context, replica.NeedsUpdatesOf));
 
     public long Joins => driver.Access.Read(_ => driver.Notifier.CountOf(nameof(PeerJoined)));
+
+    public bool HasPendingOnDisk => !driver.Options.HasNoStorage && driver.MeasureSync() is { Unsent: > 0 };
 
     public T Read<T>(Func<ArchiveComparison, T> function) => driver.Access.Read(_ => function(_comparison));
 

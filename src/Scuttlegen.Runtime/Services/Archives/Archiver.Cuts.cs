@@ -102,7 +102,7 @@ internal sealed partial class Archiver
     /// <summary>Whether the archived log begins with this cut, but may still have entries that the cut covers.</summary>
     private bool HoldsCovered(CutChain chain)
     {
-        if (_content.KeepsHistory || _archivedCut is not { } archived || archived.Chain.Hash != chain.Hash) return false;
+        if (Content.KeepsHistory || _archivedCut is not { } archived || archived.Chain.Hash != chain.Hash) return false;
 
         // Even if the archive says that the deletion is finished, answer yes if a feed has a known entry that begins with a covered
         // sequence. A peer that had not seen the cut yet may have added that entry after the deletion.
@@ -119,7 +119,7 @@ internal sealed partial class Archiver
     private async ValueTask FindCoveredAsync(CancellationToken cancellationToken)
     {
         var (chain, covered) = _store.Read(static peer => (peer.Cut?.Chain, peer.GetCovered()));
-        if (_mustLook || _content.KeepsHistory || chain is null || _archivedCut?.Chain.Hash != chain.Hash) return;
+        if (_mustLook || Content.KeepsHistory || chain is null || _archivedCut?.Chain.Hash != chain.Hash) return;
 
         // Choose the feeds at random, so that all get examined in the end, even if the store is never open for long.
         var feeds = _archived.Values.Where(end => covered.ContainsKey(end.Source) && !_firstSequences.ContainsKey(end.Source)).ToArray();
@@ -152,7 +152,7 @@ internal sealed partial class Archiver
                 return;
             }
 
-            _archivedCut = cut with { HasSnapshot = true, HoldsCovered = !_content.KeepsHistory };
+            _archivedCut = cut with { HasSnapshot = true, HoldsCovered = !Content.KeepsHistory };
             Signal();
         }
 
@@ -197,7 +197,7 @@ internal sealed partial class Archiver
             {
                 // This store lacks batches of the feed's last entry. If that entry was added after the last look, try again after the next
                 // one, when the store has read it. Otherwise fail.
-                if (end.Position > _content.Position) return false;
+                if (end.Position > Content.Position) return false;
                 throw new ArchiveException(
                     ArchiveProblem.Refused,
                     $"The archive still holds updates of {end.Source} that cut {chain.Record.Number} covers. To delete them, this peer "

@@ -21,7 +21,7 @@ internal sealed partial class Archiver
         || (content.IsComplete ? HaveGapsChanged(content) : content.Feeds.Any(feed => _gaps.ContainsKey(feed.Source)));
 
     private bool HaveGapsChanged(ArchiveContent all) =>
-        _gaps.Count > 0 && !(all.Cut.Span.SequenceEqual(_content.Cut.Span) && _gaps.Values.All(all.Feeds.Contains));
+        _gaps.Count > 0 && !(all.Cut.Span.SequenceEqual(Content.Cut.Span) && _gaps.Values.All(all.Feeds.Contains));
 
     /// <summary>Lets the feeds whose gaps have not changed end where they did before.</summary>
     private ArchiveContent KeepGaps(ArchiveContent content) =>

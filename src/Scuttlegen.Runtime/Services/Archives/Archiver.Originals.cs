@@ -21,7 +21,7 @@ internal sealed partial class Archiver
     {
         var isOwnPruning = chain.Record.Forgotten > 0 && chain.Record.NextCutter == peer.Self.Peer;
         var isCurrent = peer.Cut?.Chain == chain;
-        if (!isOwnPruning || !isCurrent || _content.KeepsHistory) return false;
+        if (!isOwnPruning || !isCurrent || Content.KeepsHistory) return false;
 
         return _archived.Keys.Any(source => peer.Originals.MayHaveCutOff(source) || Backlog.IsStuck(source));
     }

@@ -51,7 +51,7 @@ internal sealed partial class Archiver
         var unread = _store.Read(_ => lacking.FindAll(feed => Backlog.Find(feed.Source) is null));
         if (unread.Count > 0) await ReadTogetherAsync(unread, cancellationToken).ConfigureAwait(false);
         foreach (var feed in FindLacking()) await ReadFeedAsync(feed, cancellationToken).ConfigureAwait(false);
-        _readUpTo = _content.Position;
+        _readUpTo = Content.Position;
         _isInterrupted = false;
         _singleFeeds.ForgetInterruption();
     }
@@ -77,7 +77,7 @@ internal sealed partial class Archiver
             {
                 // Skip an entry of a feed that is not wanted, but only if the entry existed at the last look. The wanted feeds were chosen
                 // from that look, so the store may lack a newer entry of any feed.
-                var isWanted = entry.Info.Position > _content.Position || wanted.Contains(entry.Info.Source);
+                var isWanted = entry.Info.Position > Content.Position || wanted.Contains(entry.Info.Source);
                 if (isWanted) await offer.TryAddAsync(entry).ConfigureAwait(false);
                 reached = entry.Info.Position;
             }
@@ -101,7 +101,7 @@ internal sealed partial class Archiver
             if (offer.FindUntaken(feed.Source) is not null) NoteIfUntaken(feed, offer, FeedReading.Lacking);
         }
 
-        _readUpTo = Math.Min(reached, _content.Position);
+        _readUpTo = Math.Min(reached, Content.Position);
         _isInterrupted = true;
     }
 

@@ -81,7 +81,7 @@ internal sealed partial class Archiver
     /// <summary>Adds what the archive lacks of a feed, but stops after the entry with the sequence <paramref name="last"/>.</summary>
     private async ValueTask<bool> WriteAsync(Source source, ulong? last, CancellationToken cancellationToken)
     {
-        while (_store.Read(peer => peer.NextEntry(source, EndWithSnapshot(peer, source), _content.MaxFrameBytes)) is { } entry)
+        while (_store.Read(peer => peer.NextEntry(source, EndWithSnapshot(peer, source), Content.MaxFrameBytes)) is { } entry)
         {
             var position = await _archive.AppendAsync(entry, cancellationToken).ConfigureAwait(false);
             if (position == 0)
@@ -121,5 +121,5 @@ internal sealed partial class Archiver
     private bool HasOwnEntry(ArchiveComparison peer) =>
         EndWithSnapshot(peer, peer.Self) is var end
         && !peer.Reaches(end, peer.Self, peer.LastDurable)
-        && peer.NextEntry(peer.Self, end, _content.MaxFrameBytes) is not null;
+        && peer.NextEntry(peer.Self, end, Content.MaxFrameBytes) is not null;
 }

@@ -38,14 +38,12 @@ internal sealed partial class Archiver : IStoreService
     // The ends of the feeds in the archive, as far as this peer knows.
     private readonly Dictionary<Source, ArchiveEntryInfo> _archived = [];
 
-    private ArchiveContent _content = new(0, []);
     private TimeSpan _lookedAt, _lookDue, _retryDelay = FirstRetry;
 
     // Whether this peer has to look at the archive before it adds further batches.
     private volatile bool _mustLook = true;
 
     private volatile bool _answers, _isRead;
-
     private int _waiters;
     private long _joinsAtLook;
 
@@ -77,6 +75,8 @@ internal sealed partial class Archiver : IStoreService
 
     /// <summary>Raised with the store's lock, after the archive has answered or failed.</summary>
     public event Action? Changed;
+
+    public ArchiveContent Content { get; private set; } = new(0, []);
 
     /// <summary>Whether the archive has answered the last look, and the connection has not changed since.</summary>
     public bool Answers => _answers && HasLookedSinceConnecting;
@@ -194,7 +194,7 @@ internal sealed partial class Archiver : IStoreService
     {
         _mustLook = true;
         var connectionChanges = Volatile.Read(ref _connectionChanges);
-        var looking = _search.LookAsync(_content.Position, cancellationToken);
+        var looking = _search.LookAsync(Content.Position, cancellationToken);
         await ((Task)looking).WaitAsync(Patience, _time, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!looking.IsCompleted) _store.SetReading(false);
         var content = await looking.ConfigureAwait(false);
@@ -216,12 +216,12 @@ internal sealed partial class Archiver : IStoreService
         }
 
         _lossesAtAnswer = Volatile.Read(ref _losses);
-        (_content, _mustLook, _connectionChangesAtLook, _answers) = (content, false, connectionChanges, true);
+        (Content, _mustLook, _connectionChangesAtLook, _answers) = (content, false, connectionChanges, true);
         Signal();
     }
 
     /// <summary>Call this if the archive is not as it was at the last look. The next look is soon, and covers all feeds.</summary>
-    private void LookAgain() => (_content, _lookDue, _mustLook) = (_content with { Position = 0 }, _lookedAt + FirstRetry, true);
+    private void LookAgain() => (Content, _lookDue, _mustLook) = (Content with { Position = 0 }, _lookedAt + FirstRetry, true);
 
     /// <summary>Where a feed ends in the archive, as far as this peer knows.</summary>
     public ArchiveEntryInfo EndOf(Source source) => _store.Read(peer => peer.EndOfBatches(LastEntryOf(source)));
@@ -288,7 +288,7 @@ internal sealed partial class Archiver : IStoreService
 
     private void Succeeded()
     {
-        _reports.NoteSuccess(_content.WrongSetting);
+        _reports.NoteSuccess(Content.WrongSetting);
         (_failure, _retryDelay) = (null, FirstRetry);
         Signal();
     }

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.ComponentModel;
 
 namespace Scuttlegen.Attachments;
 
@@ -8,8 +7,7 @@ namespace Scuttlegen.Attachments;
 /// The pieces of one file, wherever they are kept, and their verification. Devices and hosts derive from this class; applications do not
 /// use it. Several threads may call it at a time.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class AttachmentPieces
+internal abstract class AttachmentPieces
 {
     // The verified piece of each level that was used last for its hashes.
     private readonly ConcurrentDictionary<int, (int Piece, byte[] Bytes)> _hashes = [];

@@ -31,7 +31,7 @@ internal sealed class CachedFile(string name, FileRecord record)
 /// browser share the values, so a record is read again before it is changed. Several threads may call the cache at a time.
 /// </summary>
 #pragma warning disable CA1001 // The semaphore never creates a wait handle.
-internal sealed class FileCache(IKeyValueStorage storage, long maxBytes, TimeProvider time, ILogger logger)
+internal sealed class FileCache(IFeedStorage storage, long maxBytes, TimeProvider time, ILogger logger)
 #pragma warning restore CA1001
 {
     /// <summary>How long a file may wait for the rest of its bytes, or for an update that names it.</summary>
@@ -181,8 +181,7 @@ internal sealed class FileCache(IKeyValueStorage storage, long maxBytes, TimePro
         await LoadAsync(cancellationToken).ConfigureAwait(false);
         var copies = List().FindAll(cached => cached.Record.File is { } file && files.Contains(file));
         foreach (var cached in copies) await InTurnAsync(() => RemoveAsync(cached), cancellationToken).ConfigureAwait(false);
-        if (copies.Count > 0 && storage is IErasableStorage erasable)
-            await erasable.RemoveRemainsAsync(CancellationToken.None).ConfigureAwait(false);
+        if (copies.Count > 0) await storage.RemoveRemainsAsync(CancellationToken.None).ConfigureAwait(false);
     }
 
     public IOException NoRoom() => new(

@@ -14,10 +14,8 @@ internal sealed class StoreAttachments<TState> : IStoreService
     {
         _store = new Lazy<AttachmentStore>(() =>
         {
-            var values = storage as IKeyValueStorage
-                ?? throw new InvalidOperationException($"Attachments need a storage that implements {nameof(IKeyValueStorage)}.");
             var options = driver.Options;
-            var cache = new FileCache(values, options.MaxAttachmentBytes, options.TimeProvider, logger);
+            var cache = new FileCache(storage, options.MaxAttachmentBytes, options.TimeProvider, logger);
             var owner = new AttachmentOwner<TState>(driver, sync);
             var uploader = new Uploader(cache, options.AttachmentServer, owner, options.TimeProvider, logger);
 

@@ -109,7 +109,7 @@ internal sealed class AuditTrail<TState>
         var fetch = _driver.Access.Change(_ => _pages.Begin(source, last));
         await _driver.Access.WhenAsync(new("a page of the history"), () => fetch.HasEnded, cancellationToken).ConfigureAwait(false);
         return fetch.Batches ?? throw new TransportUnavailableException(
-            "The earlier updates are only on the host. It does not answer, or its option Checkpoints is off.");
+            "The earlier updates are only on the host, which does not answer.");
     }
 
     private void Note(Source source, IEnumerable<Batch> batches, (ulong, ulong)? page)

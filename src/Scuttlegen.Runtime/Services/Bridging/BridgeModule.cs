@@ -41,18 +41,17 @@ internal sealed class BridgeOpening<TState>(TimeSpan window, Func<BridgedStore<T
     public async ValueTask<(Module Module, Func<StoreDriver<TState>, ITransport?, IStoreService> Start)> LoadAsync(
         Replica<TState> replica, IFeedStorage storage, CancellationToken cancellationToken)
     {
-        if (storage is not IKeyValueStorage values || storage is ISharedStorage)
-            throw new ArgumentException($"A bridge needs a storage of its own that implements {nameof(IKeyValueStorage)}, such as SQLite.");
+        if (storage is ISharedStorage) throw new ArgumentException("A bridge needs a storage of its own, such as SQLite.");
         var receipts = new CommandReceipts(replica.Context, replica.Parts.Own, window);
-        await receipts.LoadAsync(values, point => WasStored(replica, point), cancellationToken).ConfigureAwait(false);
+        await receipts.LoadAsync(storage, point => WasStored(replica, point), cancellationToken).ConfigureAwait(false);
 
         // The stored number covers a clock that went back. The clock covers a storage that was lost or restored.
-        var stored = await values.ReadValueAsync(RunKey, cancellationToken).ConfigureAwait(false);
+        var stored = await storage.ReadValueAsync(RunKey, cancellationToken).ConfigureAwait(false);
         if (stored is not { Length: sizeof(long) }) stored = new byte[sizeof(long)];
         var now = replica.Context.Options.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
         var run = Math.Max(now, BinaryPrimitives.ReadInt64BigEndian(stored) + 1);
         BinaryPrimitives.WriteInt64BigEndian(stored, run);
-        await values.WriteValueAsync(RunKey, stored, cancellationToken).ConfigureAwait(false);
+        await storage.WriteValueAsync(RunKey, stored, cancellationToken).ConfigureAwait(false);
 
         var module = new BridgeModule(receipts, run, isDurable: storage is not InMemoryFeedStorage);
         return (module, (driver, transport) => new Service(start(new BridgedStore<TState>(driver, transport, module))));

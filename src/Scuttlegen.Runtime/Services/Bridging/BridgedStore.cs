@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
-using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Text;
 using Scuttlegen.Bridging;
@@ -9,8 +8,7 @@ namespace Scuttlegen.Runtime;
 
 /// <summary>A store, as seen by a package that offers it to programs that are not peers. Any thread may call its members.</summary>
 /// <typeparam name="TState">The store's state.</typeparam>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class BridgedStore<TState>
+internal sealed class BridgedStore<TState>
 {
     private readonly StoreDriver<TState> _driver;
     private readonly BridgeModule _module;
@@ -114,14 +112,14 @@ public sealed class BridgedStore<TState>
         {
             if (_driver.Access.Read(_ => FindContent(receipt.Id)) is { } content) return (true, content != receipt.Content, false, null);
             command.ThrowIfUnhealthy();
-            await command.RunAsync(parse(), preparesUnderLock: readsState).ConfigureAwait(false);
+            if (await command.RunAsync(parse(), preparesUnderLock: readsState).ConfigureAwait(false) is { Refusal: { } refusal })
+                return (false, false, refusal.Details.Invalid == InvalidValue.LargeAction, refusal);
             if (readsState && command.StaleKind is { } kind && _staleKinds.TryAdd(kind, true)) _logger.PreparedFromOutdatedState(kind);
             return default;
         }
-        catch (ActionRefusedException refused)
+        catch (ActionRefusedException ofAnotherStore)
         {
-            var refusal = command.Refusal ?? new UnappliedCause(UnappliedReason.NotLogged, refused.Kind, Detail: refused.Message);
-            return (false, false, command.IsTooLarge(), refusal);
+            return (false, false, false, ofAnotherStore.Cause);
         }
         finally
         {

@@ -9,8 +9,6 @@ internal sealed class CommandDispatch<TState>(
     private ActionGroup? _action;
     private TState? _preparedFrom, _appliedTo;
 
-    public UnappliedCause? Refusal { get; private set; }
-
     /// <summary>The action's kind, if the state has changed between making and dispatching the action.</summary>
     public string? StaleKind => IsSame(_preparedFrom, _appliedTo) ? null : _action!.Parts[0].KindName;
 
@@ -21,24 +19,21 @@ internal sealed class CommandDispatch<TState>(
             throw new StoreBusyException($"The store is unhealthy: {problem.Name}.");
     }
 
-    /// <summary>Completes when the update is durable.</summary>
-    public async Task RunAsync(Func<TState, IGossipAction> prepare, bool preparesUnderLock)
+    /// <summary>Completes when the update is durable or refused.</summary>
+    public async Task<WriteResult> RunAsync(Func<TState, IGossipAction> prepare, bool preparesUnderLock)
     {
         if (!preparesUnderLock) _action = Prepare(driver.State);
         try
         {
             if (FindSignedKind() is null)
-            {
-                await driver.DispatchAsync(ActionGroup.KindIndex, GetUnderLock, CancellationToken.None).ConfigureAwait(false);
-                return;
-            }
+                return await driver.WriteAsync(ActionGroup.KindIndex, GetUnderLock, mustTakeEffect: true, default).ConfigureAwait(false);
         }
         catch (ActionRefusedException) when (FindSignedKind() is not null)
         {
             // Only the function's result shows that an asynchronous signer is needed. The lock is released for it.
         }
 
-        await driver.DispatchJoinedAsync(_action!, CancellationToken.None).ConfigureAwait(false);
+        return await driver.WriteAsync(_action!, mustTakeEffect: true, CancellationToken.None).ConfigureAwait(false);
 
         ActionGroup GetUnderLock(TState state)
         {
@@ -50,24 +45,7 @@ internal sealed class CommandDispatch<TState>(
         ActionGroup Prepare(TState state)
         {
             _preparedFrom = state;
-            return new ActionGroup(kinds.Join([prepare(state)]).Parts) { Judged = Note };
-        }
-    }
-
-    /// <summary>Whether the action was refused because it does not fit into an update.</summary>
-    public bool IsTooLarge()
-    {
-        if (Refusal is not { Reason: UnappliedReason.NotLogged }) return false;
-        try
-        {
-            var part = _action!.Parts[0];
-            new ActionEncoder<TState>(driver.Table).Encode(part.Kind, part.Action);
-            return false;
-        }
-        catch (ActionRefusedException refused)
-        {
-            // The encoder's only other refusal carries the exception of a codec.
-            return refused.InnerException is null;
+            return new ActionGroup(kinds.Join([prepare(state)]).Parts) { Logged = AddReceipt };
         }
     }
 
@@ -76,10 +54,9 @@ internal sealed class CommandDispatch<TState>(
     private string? FindSignedKind() => _action is null ? null : kinds.FindKindSignedAsynchronously(_action);
 
     // The driver calls this under the lock, before it publishes the new state.
-    private void Note(UnappliedCause? cause)
+    private void AddReceipt()
     {
-        if (cause is null) receipts.Add(receipt);
-        Refusal = cause;
+        receipts.Add(receipt);
         _appliedTo = driver.State;
     }
 }

@@ -10,12 +10,10 @@ internal sealed class BranchDeletion(IFeedStorage storage)
 {
     private const string Key = "compaction/branches";
 
-    private IKeyValueStorage Values => (IKeyValueStorage)storage;
-
     /// <summary>Whether a storage allows this. In a shared log, another store could append to the feed between two steps.</summary>
-    public static bool IsPossibleIn(IFeedStorage storage) => storage is ICutStorage and IKeyValueStorage and not ISharedStorage;
+    public static bool IsPossibleIn(IFeedStorage storage) => storage is not ISharedStorage;
 
-    /// <summary>Like <see cref="ICutStorage.WriteCutAsync"/>, but also deletes the <paramref name="erased"/> batches.</summary>
+    /// <summary>Like <see cref="IFeedStorage.WriteCutAsync"/>, but also deletes the <paramref name="erased"/> batches.</summary>
     public async ValueTask WriteCutAsync(
         StoredCut cut, Dictionary<Source, ulong> forgotten, BatchSet erased, CancellationToken cancellationToken)
     {
@@ -31,8 +29,8 @@ internal sealed class BranchDeletion(IFeedStorage storage)
             deleted[batch.Source] = Math.Max(last, deleted.GetValueOrDefault(batch.Source));
         }
 
-        await SplitValue.WriteAsync(Values, Key, BatchRecord.Write(kept), cancellationToken).ConfigureAwait(false);
-        await ((ICutStorage)storage).WriteCutAsync(cut, deleted, cancellationToken).ConfigureAwait(false);
+        await SplitValue.WriteAsync(storage, Key, BatchRecord.Write(kept), cancellationToken).ConfigureAwait(false);
+        await storage.WriteCutAsync(cut, deleted, cancellationToken).ConfigureAwait(false);
         await FinishAsync(cancellationToken).ConfigureAwait(false);
     }
 
@@ -40,9 +38,9 @@ internal sealed class BranchDeletion(IFeedStorage storage)
     /// <exception cref="InvalidDataException">The value is damaged.</exception>
     public async ValueTask FinishAsync(CancellationToken cancellationToken)
     {
-        if (await SplitValue.ReadAsync(Values, Key, cancellationToken).ConfigureAwait(false) is { Length: > 0 } record)
+        if (await SplitValue.ReadAsync(storage, Key, cancellationToken).ConfigureAwait(false) is { Length: > 0 } record)
             await storage.AppendAsync([.. BatchRecord.Read(record)], cancellationToken).ConfigureAwait(false);
 
-        await SplitValue.DeleteAsync(Values, Key, cancellationToken).ConfigureAwait(false);
+        await SplitValue.DeleteAsync(storage, Key, cancellationToken).ConfigureAwait(false);
     }
 }

@@ -16,7 +16,7 @@ internal static class ClosingStep
         }
         catch (Exception exception)
         {
-            // Updates that are not stored by now are lost. Stored updates can still reach other peers after the next opening.
+            // Stored updates can still reach other peers after the next opening.
             var isLate = exception is OperationCanceledException && timeout.IsCancellationRequested;
             logger.ClosingFailed(isLate ? $"A step did not end within {nameof(StoreOptions.CloseTimeout)}." : exception.Message);
             return false;

@@ -26,6 +26,8 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
     /// <summary>Raised when the transport has connected, or has lost its connection.</summary>
     public event Action<bool>? Changed;
 
+    public required string Room { get; init; }
+
     public ITransport? Transport => transport;
 
     public ITransportLink? Link => _link;
@@ -110,6 +112,8 @@ internal sealed class Connection(ITransport? transport, StoreId store, Inbox inb
     }
 
     public void OnDisconnected(string reason) => Report(Disconnected(reason), isConnected: false);
+
+    string? ITransportReceiver.Room => Room;
 
     public void OnAlone(string reason) => Report(Disconnected(reason) with { IsFailure = false }, isConnected: null);
 

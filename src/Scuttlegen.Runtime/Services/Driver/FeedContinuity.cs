@@ -1,4 +1,3 @@
-using System.ComponentModel;
 using System.Runtime.InteropServices;
 using Scuttlegen.Wire;
 
@@ -15,8 +14,7 @@ namespace Scuttlegen;
 /// A feed has forked if two different batches follow the same batch. The batches after that place form branches, and a batch is accepted if
 /// it continues one of them. The class needs some 64 bytes of memory per batch. It is not thread-safe.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class FeedContinuity
+internal sealed class FeedContinuity
 {
     private readonly StoreId _store;
     private readonly Dictionary<Source, BatchEnds> _ends = [];

@@ -47,9 +47,9 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
         {
             if (output.Self is { } self) await storage.RecordAsync(self, output.Proofs, cancellationToken).ConfigureAwait(false);
             foreach (var (key, value) in output.Values)
-                await ((IKeyValueStorage)storage).WriteValueAsync(key, value, cancellationToken).ConfigureAwait(false);
+                await storage.WriteValueAsync(key, value, cancellationToken).ConfigureAwait(false);
             foreach (var prefix in output.ForgottenValues)
-                await SplitValue.DeleteAsync((IKeyValueStorage)storage, prefix, cancellationToken).ConfigureAwait(false);
+                await SplitValue.DeleteAsync(storage, prefix, cancellationToken).ConfigureAwait(false);
             if (output.Cut is { } cut) await WriteCutAsync(cut, output, cancellationToken).ConfigureAwait(false);
             if (output.Batches.Count > 0) await storage.AppendAsync(output.Batches, cancellationToken).ConfigureAwait(false);
         },
@@ -58,13 +58,10 @@ internal sealed class LogStorage(IFeedStorage storage, RestoreDetector restores)
     private ValueTask WriteNeededMarkAsync(Source self, ulong stored, CancellationToken cancellationToken) =>
         UseAsync(() => restores.WriteMarkAsync(self, stored, cancellationToken), CancellationToken.None);
 
-    private ValueTask WriteCutAsync(StoredCut cut, TurnOutput output, CancellationToken cancellationToken)
-    {
-        if (output.ErasedBatches is { } erased)
-            return new BranchDeletion(storage).WriteCutAsync(cut, output.Forgotten, erased, cancellationToken);
-
-        return storage is ICutStorage cuts ? cuts.WriteCutAsync(cut, output.Forgotten, cancellationToken) : default;
-    }
+    private ValueTask WriteCutAsync(StoredCut cut, TurnOutput output, CancellationToken cancellationToken) =>
+        output.ErasedBatches is { } erased
+            ? new BranchDeletion(storage).WriteCutAsync(cut, output.Forgotten, erased, cancellationToken)
+            : storage.WriteCutAsync(cut, output.Forgotten, cancellationToken);
 
     private async ValueTask UseAsync(Func<ValueTask> use, CancellationToken cancellationToken)
     {

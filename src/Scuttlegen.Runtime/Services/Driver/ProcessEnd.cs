@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 
 namespace Scuttlegen;
@@ -6,6 +7,9 @@ namespace Scuttlegen;
 /// <summary>A store that the program may not dispose.</summary>
 internal interface IFlushedAtExit
 {
+    /// <inheritdoc cref="LastUpdates{TState}.WaitUntilDurableAsync"/>
+    Task<bool> WaitForStorageAsync();
+
     /// <summary>Stores the dispatched actions, and sends them if the link is connected. Never throws.</summary>
     Task FlushAtExitAsync();
 
@@ -13,14 +17,19 @@ internal interface IFlushedAtExit
     void ReportUnflushed();
 }
 
-/// <summary>Flushes the open stores when the process ends. It disposes none, because other handlers may still dispatch.</summary>
+/// <summary>Flushes the open stores at an exit or a signal. It disposes none, because other handlers may still dispatch.</summary>
 internal static class ProcessEnd
 {
     // Weakly, so that a store which nobody uses can be collected.
     private static readonly ConditionalWeakTable<IFlushedAtExit, object?> Open = [];
 
-    // For all stores together. It is real time, because a test's fake clock does not advance now.
-    private static TimeSpan _timeLeft = TimeSpan.FromSeconds(5);
+    // For the locks and the networks of all stores together. It is real time, because a test's fake clock does not advance now.
+    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(5);
+    private static TimeSpan _timeLeft = LongestWait;
+
+    // Held here, because the collector would end them.
+    private static PosixSignalRegistration[] _signals = [];
+    private static bool _isHandlingSignal;
 
     // The thread that runs the handlers of ProcessExit, once it has run this one.
     private static Thread? _endingThread;
@@ -30,10 +39,11 @@ internal static class ProcessEnd
     {
         Open.Add(store, null);
         if (Interlocked.Exchange(ref _isSubscribed, true)) return;
+        _signals = RegisterSignals();
 
         // A handler of ProcessExit would keep a plug-in loaded for ever. The event of its context is raised at the exit, too.
         if (AssemblyLoadContext.GetLoadContext(typeof(ProcessEnd).Assembly) is { IsCollectible: true } plugIn)
-            plugIn.Unloading += static _ => FlushAll();
+            plugIn.Unloading += static _ => Unload();
         else
             AppDomain.CurrentDomain.ProcessExit += static (_, _) => FlushAll();
     }
@@ -46,21 +56,66 @@ internal static class ProcessEnd
         if (_endingThread is { } ending && ending == Thread.CurrentThread && _timeLeft > TimeSpan.Zero) FlushAll();
     }
 
+    private static PosixSignalRegistration[] RegisterSignals()
+    {
+        if (OperatingSystem.IsBrowser() || OperatingSystem.IsAndroid() || OperatingSystem.IsIOS() || OperatingSystem.IsTvOS()) return [];
+        return
+        [
+            PosixSignalRegistration.Create(PosixSignal.SIGINT, StoreAll),
+            PosixSignalRegistration.Create(PosixSignal.SIGTERM, StoreAll),
+            PosixSignalRegistration.Create(PosixSignal.SIGHUP, StoreAll),
+        ];
+    }
+
+    private static void Unload()
+    {
+        foreach (var signal in _signals) signal.Dispose();
+        FlushAll();
+    }
+
+    /// <summary>
+    /// Delays a signal until the dispatched actions are durable. The application's handlers decide whether it ends the process. A
+    /// signal that comes meanwhile is not delayed.
+    /// </summary>
+    private static void StoreAll(PosixSignalContext signal)
+    {
+        if (signal.Cancel || Interlocked.Exchange(ref _isHandlingSignal, true)) return;
+        var stores = ListOpen();
+        var storing = Array.ConvertAll(stores, BeginWaiting);
+        Task.WaitAll(storing, LongestWait);
+        Report(stores.Where((_, i) => !EndWaiting(storing[i])));
+        Volatile.Write(ref _isHandlingSignal, false);
+    }
+
     private static void FlushAll()
     {
         _endingThread = Thread.CurrentThread;
-        var stores = Open.Select(static entry => entry.Key).ToArray();
-
-        // On other threads, because the caller of Environment.Exit may hold a store's lock for ever.
-        var began = TimeProvider.System.GetTimestamp();
+        var stores = ListOpen();
+        var storing = Array.ConvertAll(stores, BeginWaiting);
         var flushes = Array.ConvertAll(stores, static store => Task.Run(store.FlushAtExitAsync));
-        Task.WhenAll(flushes).Wait(_timeLeft);
-        for (var i = 0; i < stores.Length; i++)
-        {
-            if (!flushes[i].IsCompleted) stores[i].ReportUnflushed();
-        }
+        WaitForTimeLeft(storing);
+        var isStored = Array.ConvertAll(storing, EndWaiting);
+        WaitForTimeLeft(flushes);
+        Report(stores.Where((_, i) => !isStored[i] || !flushes[i].IsCompleted));
+    }
 
-        LastResortLog.Instance.WhenPrintedAsync().Wait(TimeSpan.FromMilliseconds(250));
+    private static void WaitForTimeLeft(Task[] tasks)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        if (_timeLeft > TimeSpan.Zero) Task.WaitAll(tasks, _timeLeft);
         _timeLeft -= TimeProvider.System.GetElapsedTime(began);
+    }
+
+    private static IFlushedAtExit[] ListOpen() => [.. Open.Select(static entry => entry.Key)];
+
+    // On another thread, because the caller of Environment.Exit may hold the store's lock for ever.
+    private static Task<Task<bool>> BeginWaiting(IFlushedAtExit store) => Task.Run<Task<bool>>(store.WaitForStorageAsync);
+
+    private static bool EndWaiting(Task<Task<bool>> begun) => begun.IsCompleted && begun.Result.Result;
+
+    private static void Report(IEnumerable<IFlushedAtExit> unflushed)
+    {
+        foreach (var store in unflushed) store.ReportUnflushed();
+        LastResortLog.Instance.WhenPrintedAsync().Wait(TimeSpan.FromMilliseconds(250));
     }
 }

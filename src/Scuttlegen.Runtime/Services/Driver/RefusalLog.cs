@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Scuttlegen;
 
-/// <summary>Logs the refusals of <c>TryDispatchAsync</c> that are mistakes. A guard's or verifier's "no" is not one.</summary>
+/// <summary>Logs the refusals of <c>TryDispatch</c> that are mistakes. A guard's or verifier's "no" is not one.</summary>
 internal sealed partial class RefusalLog(ILogger logger, TimeProvider time)
 {
     private const int MaxCases = 256;
@@ -28,10 +28,10 @@ internal sealed partial class RefusalLog(ILogger logger, TimeProvider time)
         else ActionInvalid(logger, cause.Message, skipped);
     }
 
-    [LoggerMessage(1127, LogLevel.Error, "TryDispatchAsync has failed. {Reason} ({Skipped} similar cases were not logged before.)")]
+    [LoggerMessage(1127, LogLevel.Error, "TryDispatch has failed. {Reason} ({Skipped} similar cases were not logged before.)")]
     private static partial void ActionFailed(ILogger logger, Exception? exception, string reason, long skipped);
 
-    [LoggerMessage(1128, LogLevel.Warning, "TryDispatchAsync got a bad value. {Reason} ({Skipped} similar cases were not logged before.)")]
+    [LoggerMessage(1128, LogLevel.Warning, "TryDispatch got a bad value. {Reason} ({Skipped} similar cases were not logged before.)")]
     private static partial void ActionInvalid(ILogger logger, string reason, long skipped);
 
     private bool IsDue((string? Kind, bool IsInvalid, string? Detail) key, out long skipped)

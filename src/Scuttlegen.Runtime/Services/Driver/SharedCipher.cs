@@ -1,5 +1,3 @@
-using Scuttlegen.Encryption;
-
 namespace Scuttlegen;
 
 /// <summary>
@@ -8,7 +6,7 @@ namespace Scuttlegen;
 /// updates that the saved state contains.
 /// </summary>
 /// <param name="cipher">The cipher. It is disposed together with this object.</param>
-internal sealed class SharedCipher(IRoomCipher cipher) : IRoomCipher, IInPlaceCipher
+internal sealed class SharedCipher(IRoomCipher cipher) : IRoomCipher
 {
     private readonly Lock _gate = new();
 

@@ -2,8 +2,8 @@ namespace Scuttlegen;
 
 /// <content>
 /// Closes the store. One time limit, <see cref="StoreOptions.CloseTimeout"/>, applies to all waiting for unfinished work together. It does
-/// not apply to disposing the link, the transport, the storage and the keys, which must be released in any case. If one step fails, the
-/// later steps still run.
+/// not apply to storing this peer's updates, nor to disposing the link, the transport, the storage and the keys, which must be released in
+/// any case. If one step fails, the later steps still run.
 /// </content>
 internal sealed partial class StoreDriver<TState>
 {
@@ -26,7 +26,7 @@ internal sealed partial class StoreDriver<TState>
 
         using var timeout = new CancellationTokenSource(Options.CloseTimeout, _time);
 
-        // After the timeout, the driver gives up storing and sending.
+        // After the timeout, the driver gives up sending.
         await using var abandon = timeout.Token
             .UnsafeRegister(static source => ((CancellationTokenSource)source!).Cancel(), _abandoned)
             .ConfigureAwait(false);
@@ -39,7 +39,10 @@ internal sealed partial class StoreDriver<TState>
 
         // The last turn of the driver's loop stores the actions that were dispatched, and tells the other peers that this one leaves.
         Access.Change(() => _isLeaving = true);
+        var hasStalled = !await LastUpdates.WaitForTurnsAsync(_loop, _time).ConfigureAwait(false);
+        if (hasStalled) await AwaitAsync(_abandoned.CancelAsync()).ConfigureAwait(false);
         await AwaitAsync(_loop).ConfigureAwait(false);
+        if (!_loop.IsCompleted) await AwaitAsync(LastUpdates.AbandonAsync()).ConfigureAwait(false);
         _sender.Complete();
         await AwaitAsync(_sending).ConfigureAwait(false);
         foreach (var service in _services)
@@ -62,7 +65,10 @@ internal sealed partial class StoreDriver<TState>
             await ReleaseAsync(transport.DisposeAsync).ConfigureAwait(false);
         await AwaitAsync(Task.WhenAll(_finishingJobs, _jobs.WhenEndedAsync())).ConfigureAwait(false);
         if (!_abandoned.IsCancellationRequested) await StepAsync(() => _storage.WhenIdleAsync(_abandoned.Token)).ConfigureAwait(false);
-        await ReleaseAsync(_storage.DisposeAsync).ConfigureAwait(false);
+
+        // A storage that has stalled may also block whoever disposes it.
+        if (hasStalled) _ = Task.Run(() => ReleaseAsync(_storage.DisposeAsync), CancellationToken.None);
+        else await ReleaseAsync(_storage.DisposeAsync).ConfigureAwait(false);
         await ReleaseAsync(DisposeKeysAsync).ConfigureAwait(false);
         using (_gate.Enter())
         {

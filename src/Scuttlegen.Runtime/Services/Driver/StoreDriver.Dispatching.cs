@@ -3,54 +3,57 @@ namespace Scuttlegen;
 /// <content>Dispatches actions, and checks beforehand whether they would take effect.</content>
 internal sealed partial class StoreDriver<TState>
 {
-    /// <summary>Dispatches the action that <paramref name="prepare"/> returns for the current state.</summary>
-    public Stamp Dispatch<TAction>(int kind, Func<TState, TAction> prepare)
+    /// <inheritdoc cref="Runtime.ReplayTable{TState}.JudgesAlone"/>
+    public bool JudgesAlone(int kind) => Table.JudgesAlone(kind);
+
+    /// <summary>Writes the action that <paramref name="prepare"/> returns for the current state.</summary>
+    public WriteResult Write<TAction>(int kind, Func<TState, TAction> prepare, bool mustTakeEffect)
     {
         ThrowIfReentrant();
-        Stamp stamp;
+        WriteResult result;
         using (_gate.Enter())
         {
             ThrowIfUnusable();
             if (IsFull) throw TooBusy();
-            stamp = DispatchLocked(kind, Prepare(prepare), WallClock);
+            result = WriteLocked(kind, Prepare(prepare), WallClock, mustTakeEffect, isAwaited: false);
         }
 
-        EndDispatch();
-        return stamp;
+        return EndWrite(result);
     }
 
-    public Stamp Dispatch(int kind, object action)
+    public WriteResult Write(int kind, object action, bool mustTakeEffect)
     {
         ArgumentNullException.ThrowIfNull(action);
         ThrowIfReentrant();
-        Stamp stamp;
+        WriteResult result;
         using (_gate.Enter())
         {
             ThrowIfUnusable();
             if (IsFull) throw TooBusy();
-            stamp = DispatchLocked(kind, action, WallClock);
+            result = WriteLocked(kind, action, WallClock, mustTakeEffect, isAwaited: false);
         }
 
-        EndDispatch();
-        return stamp;
+        return EndWrite(result);
     }
 
-    /// <summary>Dispatches an action, and completes when its update is durable.</summary>
-    public ValueTask<Stamp> DispatchAsync<TAction>(int kind, Func<TState, TAction> prepare, CancellationToken cancellationToken) =>
-        StoreTracing.IsOn
-            ? DispatchTracedAsync(kind, prepare, cancellationToken)
-            : DispatchUntilDurableAsync(kind, prepare, cancellationToken);
+    /// <summary>Writes an action, and completes when its update is durable or refused.</summary>
+    public ValueTask<WriteResult> WriteAsync<TAction>(
+        int kind, Func<TState, TAction> prepare, bool mustTakeEffect, CancellationToken cancellationToken) => StoreTracing.IsOn
+        ? WriteTracedAsync(kind, prepare, mustTakeEffect, cancellationToken)
+        : WriteUntilDurableAsync(kind, prepare, mustTakeEffect, cancellationToken);
 
     // Apart from its caller, so that only a traced dispatch allocates the closure.
-    private ValueTask<Stamp> DispatchTracedAsync<TAction>(int kind, Func<TState, TAction> prepare, CancellationToken cancellationToken) =>
-        TraceDispatchAsync(kind, () => DispatchUntilDurableAsync(kind, prepare, cancellationToken));
+    private ValueTask<WriteResult> WriteTracedAsync<TAction>(
+        int kind, Func<TState, TAction> prepare, bool mustTakeEffect, CancellationToken cancellationToken) =>
+        TraceDispatchAsync(kind, () => WriteUntilDurableAsync(kind, prepare, mustTakeEffect, cancellationToken));
 
-    private async ValueTask<Stamp> DispatchUntilDurableAsync<TAction>(
-        int kind, Func<TState, TAction> prepare, CancellationToken cancellationToken)
+    private async ValueTask<WriteResult> WriteUntilDurableAsync<TAction>(
+        int kind, Func<TState, TAction> prepare, bool mustTakeEffect, CancellationToken cancellationToken)
     {
         ThrowIfReentrant();
-        var durable = await DispatchWhenNotFullAsync(kind, prepare, wallClock: null, cancellationToken).ConfigureAwait(false);
-        return await durable.WaitAsync(cancellationToken).ConfigureAwait(false);
+        var (durable, refusal) =
+            await WriteWhenNotFullAsync(kind, prepare, wallClock: null, mustTakeEffect, cancellationToken).ConfigureAwait(false);
+        return new WriteResult(await durable.WaitAsync(cancellationToken).ConfigureAwait(false), refusal);
     }
 
     /// <summary>
@@ -62,10 +65,11 @@ internal sealed partial class StoreDriver<TState>
     /// <param name="wallClock">
     /// The time of the update, in milliseconds since the Unix epoch; <see langword="null"/> for the current time.
     /// </param>
+    /// <param name="mustTakeEffect">Whether an action without effect is refused.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <returns>The outer task completes when the action is dispatched. The inner task completes when the update is durable.</returns>
-    private async ValueTask<Task<Stamp>> DispatchWhenNotFullAsync<TAction>(
-        int kind, Func<TState, TAction> prepare, long? wallClock, CancellationToken cancellationToken)
+    private async ValueTask<(Task<Stamp> Durable, UnappliedCause? Refusal)> WriteWhenNotFullAsync<TAction>(
+        int kind, Func<TState, TAction> prepare, long? wallClock, bool mustTakeEffect, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -76,7 +80,8 @@ internal sealed partial class StoreDriver<TState>
                 ThrowIfUnusable();
                 if (!IsFull)
                 {
-                    var stamp = DispatchLocked(kind, Prepare(prepare), wallClock ?? WallClock);
+                    var (stamp, refusal) = WriteLocked(kind, Prepare(prepare), wallClock ?? WallClock, mustTakeEffect, isAwaited: true);
+                    if (refusal is not null) return (Task.FromResult(stamp), refusal);
                     durable = _durableWaiters.WaitFor(_replica.WrittenCount, stamp);
                 }
             }
@@ -84,7 +89,7 @@ internal sealed partial class StoreDriver<TState>
             if (durable is not null)
             {
                 EndDispatch();
-                return durable;
+                return (durable, null);
             }
 
             var awaited = new Awaited("room for another update") { IsOneOfMany = true };
@@ -117,25 +122,34 @@ internal sealed partial class StoreDriver<TState>
 
     private bool ReportsRefusals => _notifier.HasEventSubscribers || Options.LogsRefusals;
 
-    /// <summary>Dispatches an action. Needs the lock.</summary>
-    private Stamp DispatchLocked(int kind, object action, long wallClock)
+    /// <summary>Writes an action. Needs the lock.</summary>
+    private WriteResult WriteLocked(int kind, object action, long wallClock, bool mustTakeEffect, bool isAwaited)
     {
         try
         {
             _replica.WatchesRefusals = ReportsRefusals;
-            var stamp = _replica.Dispatch(kind, action, wallClock, out var warning);
-            if (warning is not null) _logger.DefaultArrayStored(warning);
-            Publish();
+            var before = _replica.WrittenCount;
+            var result = _replica.Write(kind, action, wallClock, mustTakeEffect);
+            if (!isAwaited) LastUpdates.NoteUnawaited(before);
+            if (result.Refusal is null) Publish();
+
+            // A refusal may show that this peer lacks a role, which the next turn puts into the status.
             Access.NoteDispatch();
-            return stamp;
+            return result;
         }
-        catch (Exception exception) when (exception is not (ActionRefusedException or HistoryHaltedException or OverflowException))
+        catch (Exception exception) when (exception is not (HistoryHaltedException or OverflowException))
         {
-            // If the replica throws one of the three excluded types, it has changed nothing. After any other exception it may be
+            // If the replica throws one of the two excluded types, it has changed nothing. After any other exception it may be
             // inconsistent, so the store stops.
             Fault(exception);
             throw _fault!;
         }
+    }
+
+    private WriteResult EndWrite(WriteResult result)
+    {
+        if (result.Refusal is null) EndDispatch();
+        return result;
     }
 
     /// <summary>The steps of a dispatch that follow the release of the lock.</summary>

@@ -7,35 +7,35 @@ internal sealed partial class StoreDriver<TState>
 
     public ActionKinds<TState> Kinds => _kinds;
 
-    public Stamp Dispatch(IEnumerable<IGossipAction> actions) => Dispatch(ActionGroup.KindIndex, JoinSynchronous(actions));
-
-    public Stamp Dispatch(Func<TState, IEnumerable<IGossipAction>> prepare) =>
-        Dispatch(ActionGroup.KindIndex, state => JoinSynchronous(prepare(state)));
-
-    public ValueTask<Stamp> DispatchAsync(IEnumerable<IGossipAction> actions, CancellationToken cancellationToken) =>
-        DispatchJoinedAsync(_kinds.Join(actions), cancellationToken);
-
-    public ValueTask<Stamp> DispatchJoinedAsync(ActionGroup group, CancellationToken cancellationToken) =>
+    /// <summary>Writes several actions as one update, after their asynchronous signers. Completes when it is durable or refused.</summary>
+    public ValueTask<WriteResult> WriteAsync(ActionGroup group, bool mustTakeEffect, CancellationToken cancellationToken) =>
         _kinds.FindKindSignedAsynchronously(group) is null
-            ? DispatchAsync(ActionGroup.KindIndex, _ => group, cancellationToken)
-            : DispatchSignedAsync(ActionGroup.KindIndex, group, cancellationToken);
+            ? WriteAsync(ActionGroup.KindIndex, _ => group, mustTakeEffect, cancellationToken)
+            : WriteSignedAsync(ActionGroup.KindIndex, group, mustTakeEffect, cancellationToken);
 
-    public ValueTask<Stamp> DispatchAsync(Func<TState, IEnumerable<IGossipAction>> prepare, CancellationToken cancellationToken) =>
-        DispatchAsync(ActionGroup.KindIndex, state => JoinSynchronous(prepare(state)), cancellationToken);
-
-    public UnappliedCause? FindObstacle(IEnumerable<IGossipAction> actions) => FindObstacle(ActionGroup.KindIndex, _kinds.Join(actions));
+    /// <summary>Writes an update as a store's <c>DispatchAsync</c> does.</summary>
+    /// <exception cref="ActionRefusedException">The update is refused.</exception>
+    public ValueTask<Stamp> DispatchAsync(ActionGroup group, CancellationToken cancellationToken) =>
+        WriteResult.StampOrThrowAsync(WriteAsync(group, JudgesAlone(ActionGroup.KindIndex), cancellationToken));
 
     /// <summary>Joins several actions into one update, for callers that cannot wait for asynchronous signers.</summary>
     /// <exception cref="ActionRefusedException">One of the actions has to be signed asynchronously.</exception>
-    private ActionGroup JoinSynchronous(IEnumerable<IGossipAction> actions)
+    public ActionGroup JoinSynchronous(IEnumerable<IGossipAction> actions)
     {
         var group = actions is ActionGroup { Tag.MaxSize: > 0 } tagged ? tagged : _kinds.Join(actions);
-        return _kinds.FindKindSignedAsynchronously(group) is not { } kind
-            ? group
-            : throw new ActionRefusedException(
-                kind,
-                $"The action '{kind}' is signed asynchronously. Call DispatchAsync, and pass the actions themselves.");
+        return _kinds.FindKindSignedAsynchronously(group) is { } kind ? throw NeedsWaiting(kind) : group;
     }
+
+    /// <summary>Finds the kind of one action, for callers that cannot wait for an asynchronous signer.</summary>
+    /// <exception cref="ActionRefusedException">The action is not of this store, or has to be signed asynchronously.</exception>
+    public int FindSynchronousKind(IGossipAction action)
+    {
+        var part = _kinds.ToPart(action);
+        return _kinds.IsSignedAsynchronously(part) ? throw NeedsWaiting(part.KindName) : part.Kind;
+    }
+
+    private static ActionRefusedException NeedsWaiting(string kind) =>
+        new(kind, $"The action '{kind}' is signed asynchronously. Call DispatchAsync, and pass the actions themselves.");
 
     /// <summary>Calls the asynchronous signers of several actions, one after the other.</summary>
     private async Task<ActionGroup> SignAllAsync(ActionGroup group, long wallClock, CancellationToken cancellationToken)

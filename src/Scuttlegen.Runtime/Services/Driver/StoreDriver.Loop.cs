@@ -59,7 +59,7 @@ internal sealed partial class StoreDriver<TState>
 
         // Write the mark before sending. If other peers saw updates beyond the mark, a restored backup that lacks these updates could go
         // unnoticed.
-        await _storage.WriteMarkAsync(turn.Mark.Source, turn.Mark.Sequence, _abandoned.Token).ConfigureAwait(false);
+        await _storage.WriteMarkAsync(turn.Mark.Source, turn.Mark.Sequence, LastUpdates.Abandoned).ConfigureAwait(false);
         if (!isLast) await _connection.FollowSourceAsync(turn.Mark.Source, _abandoned.Token).ConfigureAwait(false);
         _sender.Add(turn);
         using (_gate.Enter())
@@ -108,7 +108,7 @@ internal sealed partial class StoreDriver<TState>
         {
             // Storing a cut erases data. A running job could write that data again afterwards.
             if (output.Cut is not null) await _jobs.WhenEndedAsync(onlyWriters: true).ConfigureAwait(false);
-            await _storage.StoreAsync(output, _abandoned.Token).ConfigureAwait(false);
+            await _storage.StoreAsync(output, LastUpdates.Abandoned).ConfigureAwait(false);
             return true;
         }
         catch (Exception failure)

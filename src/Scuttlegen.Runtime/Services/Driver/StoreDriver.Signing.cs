@@ -15,10 +15,10 @@ internal sealed partial class StoreDriver<TState>
     /// Signs an action and adds it to the log. Completes when the update is durable. Actions are added in the order in which this method
     /// was called.
     /// </summary>
-    public ValueTask<Stamp> DispatchSignedAsync(int kind, object action, CancellationToken cancellationToken) =>
-        TraceDispatchAsync(kind, () => SignAndDispatchAsync(kind, action, cancellationToken));
+    public ValueTask<WriteResult> WriteSignedAsync(int kind, object action, bool mustTakeEffect, CancellationToken cancellationToken) =>
+        TraceDispatchAsync(kind, () => SignAndWriteAsync(kind, action, mustTakeEffect, cancellationToken));
 
-    private async ValueTask<Stamp> SignAndDispatchAsync(int kind, object action, CancellationToken cancellationToken)
+    private async ValueTask<WriteResult> SignAndWriteAsync(int kind, object action, bool mustTakeEffect, CancellationToken cancellationToken)
     {
         ThrowIfReentrant();
         if (_isSigning.Value is { Value: true })
@@ -31,7 +31,7 @@ internal sealed partial class StoreDriver<TState>
 
         cancellationToken.ThrowIfCancellationRequested();
         using (_gate.Enter()) ThrowIfUnusable();
-        Task<Stamp> durable;
+        (Task<Stamp> Durable, UnappliedCause? Refusal) written;
         var ticket = _signings.Enter();
         try
         {
@@ -42,7 +42,11 @@ internal sealed partial class StoreDriver<TState>
             var wallClock = WallClock;
             var signed = await SignAsync(kind, action, wallClock, linked.Token).ConfigureAwait(false);
             await ticket.IsFirst.Task.WaitAsync(linked.Token).ConfigureAwait(false);
-            durable = await DispatchWhenNotFullAsync(kind, _ => signed, wallClock, linked.Token).ConfigureAwait(false);
+            written = await WriteWhenNotFullAsync(kind, _ => signed, wallClock, mustTakeEffect, linked.Token).ConfigureAwait(false);
+        }
+        catch (ActionRefusedException failedSigner)
+        {
+            return WriteResult.Refused(failedSigner.Cause);
         }
         catch (OperationCanceledException canceled) when (cancellationToken.IsCancellationRequested)
         {
@@ -58,7 +62,7 @@ internal sealed partial class StoreDriver<TState>
             _signings.Leave(ticket);
         }
 
-        return await durable.WaitAsync(cancellationToken).ConfigureAwait(false);
+        return new WriteResult(await written.Durable.WaitAsync(cancellationToken).ConfigureAwait(false), written.Refusal);
     }
 
     private async Task<object> SignAsync(int kind, object action, long wallClock, CancellationToken cancellationToken)
@@ -77,7 +81,7 @@ internal sealed partial class StoreDriver<TState>
         }
         catch (Exception exception) when (exception is not OperationCanceledException || !cancellationToken.IsCancellationRequested)
         {
-            throw ActionRefusedException.Thrown(_replica.Table.NameOf(kind), "signer", exception);
+            throw ActionRefusedException.SignerThrew(_replica.Table.NameOf(kind), exception);
         }
         finally
         {

@@ -51,11 +51,13 @@ internal sealed partial class StoreDriver<TState> : IMeteredStore
     private void NoteLag() => _lacksSince = _replica.IsConverging ? _lacksSince ?? Now : null;
 
     /// <summary>Traces a dispatch until its update is durable.</summary>
-    private ValueTask<Stamp> TraceDispatchAsync(int kind, Func<ValueTask<Stamp>> dispatch) =>
-        StoreTracing.RunAsync("dispatch", StoreName, activity =>
+    private ValueTask<WriteResult> TraceDispatchAsync(int kind, Func<ValueTask<WriteResult>> write) =>
+        StoreTracing.RunAsync("dispatch", StoreName, async activity =>
         {
             activity?.SetTag("scuttlegen.action.kind", _replica.Table.NameOf(kind));
-            return dispatch();
+            var result = await write().ConfigureAwait(false);
+            if (result.Refusal is { } cause) StoreTracing.NoteFailure(activity, typeof(ActionRefusedException), cause.Message);
+            return result;
         });
 
     /// <summary>Records how long it took to store the output of a turn, and how late the batches of other peers have arrived.</summary>

@@ -40,7 +40,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     private readonly TurnTimer _timer;
     private readonly Lazy<Task> _closing;
 
-    // Cancelled when closing has taken longer than StoreOptions.CloseTimeout. The driver then gives up storing and sending.
+    // Cancelled when closing has taken longer than StoreOptions.CloseTimeout. The driver then gives up sending, and its jobs.
     private readonly CancellationTokenSource _abandoned = new();
     private readonly Sender _sender;
     private IStoreService[] _services = [];
@@ -91,7 +91,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         Access = new ReplicaAccess<TState>(replica, ThrowIfUnusable, _time);
         _gate = Access.Gate;
         _inbox = new Inbox(options.MaxInboxBytes, Access.NoteInput);
-        _connection = new Connection(transport, replica.StoreId, _inbox, logger);
+        _connection = new Connection(transport, replica.StoreId, _inbox, logger) { Room = options.Room };
         _jobs = new JobRunner(storage, _time, Access.NoteInput, _abandoned.Token);
         _turns = new TurnSequence<TState>(replica, _jobs, () => Now);
         _replayer = new Replayer<TState>(replica, Access, _time, this);
@@ -101,6 +101,7 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
         (_flushedCount, _hasUnsent) = (replica.DurableCount, _turns.HasUnsent);
         _notifier = new Notifier<TState>(() => _published, logger);
         _timer = new TurnTimer(_time, Access, isHosted: options.Hosting is not null);
+        LastUpdates = new LastUpdates<TState>(replica, _gate, _durableWaiters, () => _fault, () => Volatile.Read(ref _turnsStored));
         _closing = new Lazy<Task>(CloseAsync);
     }
 
@@ -111,6 +112,8 @@ internal sealed partial class StoreDriver<TState> : IReplayOwner, IAsyncDisposab
     public event Action? HistoryChanged;
 
     public ReplicaAccess<TState> Access { get; }
+
+    public LastUpdates<TState> LastUpdates { get; }
 
     public StoreOptions Options { get; }
 

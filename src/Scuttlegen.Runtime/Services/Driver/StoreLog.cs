@@ -102,15 +102,9 @@ internal static partial class StoreLog
     public static partial void LayoutsNotKept(this ILogger logger, string reason);
 
     [LoggerMessage(
-        1125,
-        LogLevel.Warning,
-        "{Reason} The update is stored, and code that reads the array will throw. TryDispatchAsync refuses such actions.")]
-    public static partial void DefaultArrayStored(this ILogger logger, string reason);
-
-    [LoggerMessage(
         1126,
         LogLevel.Warning,
-        "Some updates ({Count}) may exist only on this disk: no peer or archive has confirmed them. Keep it, and open the store again.")]
+        "Some updates ({Count}) may exist only on this disk: the other side has not confirmed them. Keep it, and open the store again.")]
     public static partial void ClosedWithPending(this ILogger logger, int count);
 
     [LoggerMessage(

@@ -7,6 +7,6 @@ namespace Scuttlegen;
 internal sealed partial record AutomaticCuts
 {
     public CutSchedule<TState> Start<TState>(
-        StoreDriver<TState> driver, Replica<TState> replica, IKeyValueStorage? storage, ILogger logger) =>
+        StoreDriver<TState> driver, Replica<TState> replica, IKeyValueStorage storage, ILogger logger) =>
         new(driver, replica, Options, storage, logger);
 }

@@ -19,7 +19,7 @@ internal sealed class BackupFolder(string path, StoreId store, PeerId peer, byte
     /// <summary>Creates the folder, and deletes the remains of backups that a crash has interrupted.</summary>
     public void Prepare()
     {
-        _folder.Create();
+        PrivateFiles.CreateFolder(path);
         foreach (var file in ListFiles().Where(IsUnfinished)) file.Delete();
     }
 

@@ -24,7 +24,7 @@ internal sealed class CutSchedule<TState> : Module, IStoreService
     private string? _obstacle;
     private CutChain? _overdueAfter;
 
-    public CutSchedule(StoreDriver<TState> driver, Replica<TState> replica, CutOptions options, IKeyValueStorage? storage, ILogger logger)
+    public CutSchedule(StoreDriver<TState> driver, Replica<TState> replica, CutOptions options, IKeyValueStorage storage, ILogger logger)
     {
         _driver = driver;
         _replica = replica;

@@ -9,7 +9,7 @@ namespace Scuttlegen;
 /// Remembers the <c>StateVersion</c> that each writer has announced, also across restarts, and finds the writers that could not read this
 /// peer's snapshot.
 /// </summary>
-internal sealed class WriterVersions<TState>(StoreDriver<TState> driver, Replica<TState> replica, IKeyValueStorage? storage, ILogger logger)
+internal sealed class WriterVersions<TState>(StoreDriver<TState> driver, Replica<TState> replica, IKeyValueStorage storage, ILogger logger)
 {
     // The value is one CBOR array, with these three items for each writer: its id, its version or 0, and when it was last heard.
     private const string Key = "compaction/writers";
@@ -38,7 +38,6 @@ internal sealed class WriterVersions<TState>(StoreDriver<TState> driver, Replica
     public async Task SaveAsync()
     {
         driver.Access.Announce(NoteMembers);
-        if (storage is null) return;
         try
         {
             var stored = _isLoaded ? null : await storage.ReadValueAsync(Key).ConfigureAwait(false);

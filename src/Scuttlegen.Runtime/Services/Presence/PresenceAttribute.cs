@@ -2,7 +2,7 @@ namespace Scuttlegen.Sync;
 
 /// <summary>
 /// Marks a <c>partial</c> record, class or struct as a value of presence, such as a pointer or "is typing". Peers show such values to each
-/// other while they are present (<see cref="PresenceExtensions.Join"/>). The values are never stored, and no reducer can read them.
+/// other while they are present (<see cref="IGossipStore.Join"/>). The values are never stored, and no reducer can read them.
 /// </summary>
 /// <remarks>
 /// The type is encoded and versioned like an action: new members may only be added at the end, and the wire contract lists it.

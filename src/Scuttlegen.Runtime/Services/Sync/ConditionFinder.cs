@@ -14,6 +14,7 @@ internal sealed class ConditionFinder<TState>
     private readonly Contact<TState> _contact;
     private readonly IPendingSource _pending;
     private readonly MuteWatch? _muting;
+    private readonly ClockRepair<TState>? _repair;
     private readonly List<StoreProblem> _found = [];
 
     public ConditionFinder(Replica<TState> replica, Contact<TState> contact, IPendingSource pending)
@@ -23,11 +24,12 @@ internal sealed class ConditionFinder<TState>
         var canBeMuted = replica.Table is { OrdersByClock: true, HasAuthority: false };
         Refused = new RefusedFeeds<TState>(replica.Context, replica.Table, replica.Parts, replica.NeedsUpdatesOf)
         {
-            AnnouncesTimeLimit = canBeMuted,
+            AnnouncesTimeLimit = canBeMuted || replica.Table.IsKeeper,
         };
         var marks = canBeMuted ? new HeldMarks(feeds, gossip, replica.Self.Peer, contact.Counts) : null;
         _muting = marks is null ? null : new MuteWatch(feeds, marks, source => replica.Table.RoleIn(State, source.Peer) != AccessRole.None);
-        Modules = [Refused, marks, _muting];
+        _repair = canBeMuted ? new ClockRepair<TState>(replica, ArchiveTime) : null;
+        Modules = [Refused, marks, _muting, _repair];
     }
 
     public Gossip.Module?[] Modules { get; }
@@ -53,6 +55,8 @@ internal sealed class ConditionFinder<TState>
         FindMissingRole();
         return new ProblemList([.. _found]);
     }
+
+    private DateTimeOffset? ArchiveTime() => Refused.Archiver is { Answers: true } archiver ? archiver.Content.Time : null;
 
     private void Add(StoreCondition condition, string message, SyncCause? cause = null) => _found.Add(new(condition, message, cause));
 
@@ -139,11 +143,11 @@ internal sealed class ConditionFinder<TState>
             ? " If that writer has lost its storage, give these updates up: "
                 + $"delete the archive's entries of the feed {ahead.Source}, from {entry} on."
             : "";
-        if (!_replica.Table.OrdersByClock)
+        if (!_replica.Parts.Feeds.OrdersByClock)
             Add(StoreCondition.WriterMuted, $"{lack} Compare its build and MaxClockLead with this one's.{orElse}");
         else if (IsAloneInRefusing(ahead))
             Add(StoreCondition.ClockBehind, $"{lack} Check the date of this device, and of that one.{orElse}");
-        else Add(StoreCondition.WriterMuted, $"{lack} Correct its date, and call Sync.RestampAsync there.{orElse}");
+        else Add(StoreCondition.WriterMuted, $"{lack} Correct its date.{orElse}");
     }
 
     private void FindOnServer()
@@ -164,18 +168,16 @@ internal sealed class ConditionFinder<TState>
     /// <summary>Finds why this peer's updates are not taken or not decided.</summary>
     private void FindInOwnUpdates()
     {
-        if (_contact.IsReached && _muting?.IsMuted == true)
+        if (_contact.IsReached && _muting?.IsMuted == true && !_repair!.IsClearedByArchive)
         {
-            Add(
-                StoreCondition.Muted,
-                "Other peers do not take this peer's updates, because one is dated far ahead. "
-                + "Make sure that this device's date is right, and then call Sync.RestampAsync.");
+            var remedy = _repair.Obstacle ?? "Correct this device's date. If it is right, and this lasts, call Sync.RestampAsync.";
+            Add(StoreCondition.Muted, $"Other peers do not take this peer's updates, because one is dated far ahead. {remedy}");
         }
 
         if (_pending.Count == 0) return;
         var server = _replica.Conditions.OfServer;
         if (IsReadOnly()) Add(StoreCondition.ReadOnly, "This user may now only read, so the host does not take the pending updates.");
-        if (_replica.Table.OrdersByClock
+        if (_replica.Parts.Feeds.OrdersByClock
             && _replica.Restamper.OwnFeedsAfter(server?.TimeLimit ?? _replica.Parts.Feeds.LatestAcceptedTime).Any())
             Add(StoreCondition.StampsAhead, "Pending updates are dated far ahead of the other side's clock. Check the date.");
         if (server?.Throttled.Contains(_replica.Self.Peer) == true)

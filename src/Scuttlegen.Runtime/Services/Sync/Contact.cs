@@ -48,7 +48,7 @@ internal sealed class Contact<TState> : Module
     public bool IsReached => (_heard.Count > 0 && !RequiresArchive) || _archiveAnswers;
 
     /// <inheritdoc cref="StoreOptions.SyncRequiresArchive"/>
-    public bool RequiresArchive => _context.Options.SyncRequiresArchive;
+    public bool RequiresArchive { get; set; }
 
     /// <summary>Whether the state reaches the position that the authority has named, if this peer needs such a proof.</summary>
     public bool IsProved => _replica.Authority is not null || Proof?.IsProved != false;

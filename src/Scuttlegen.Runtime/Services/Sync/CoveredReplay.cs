@@ -26,15 +26,21 @@ internal sealed class CoveredReplay<TState>(
     private readonly Dictionary<Source, CoveredFeed> _feeds = cut.Snapshot.Feeds.ToDictionary(static feed => feed.Source);
     private readonly bool _isNextCut = cut.Chain.Record.Previous == history.Cut?.Hash;
 
+    /// <summary>Whether it is known that all of this key's updates take effect at their places in the history.</summary>
+    public bool IsHistoryAccepted { get; init; }
+
     public async ValueTask<List<CoveredVerdict>> JudgeAsync(IJobContext job)
     {
         var order = Enumerable.Range(0, history.Count).Where(IsCovered).OrderBy(index => PlaceOf(index).CutDate).ToList();
+        var judged = order.Take(order.FindLastIndex(IsOwn) + 1).Index();
+        if (IsHistoryAccepted && judged.All(static each => each.Item == each.Index)) return [];
+
         var gap = FindFirstGap(order);
         var isOtherBuild = cut.Chain.Record.Fingerprint != Fingerprint.Of(_table);
         var judge = new UpdateJudge<TState>(_table, new ReplayContext(history.Store, sources) { CutTime = history.Cut?.Record.Time ?? 0 });
         var (state, isExact) = (history.InitialState, isComparable && IsOrderKnown());
         List<CoveredVerdict> verdicts = [];
-        foreach (var (step, index) in order.Take(order.FindLastIndex(IsOwn) + 1).Index())
+        foreach (var (step, index) in judged)
         {
             var entry = history.EntryAt(index);
             var isUnread = entry.Cause is { IsUnreadable: true } why && (isOtherBuild || why.Reason == UnappliedReason.MissingRoomKey);
@@ -45,9 +51,13 @@ internal sealed class CoveredReplay<TState>(
 
             // Folding a halted history might crash the process.
             var before = state;
-            var refusal = !history.IsHalted && judge.Fold(in entry, ref state) is { Reason: UnappliedReason.Guard } cause ? cause : null;
+            var refusal = !history.IsHalted && judge.Fold(in entry, ref state) is { DependsOnState: true } cause ? cause : null;
             if (IsOwn(index) && entry.Kind != LogEntry.NoKind)
-                verdicts.Add(new(history[index], refusal, !history.IsHalted && (isExact || !MayDiffer(entry, before)), index != step));
+            {
+                var isCertain = !history.IsHalted && (isExact || !MayDiffer(entry, before, refusal));
+                verdicts.Add(new(history[index], refusal, isCertain, index != step));
+            }
+
             if (step % UpdatesPerStep == 0) await job.PauseAsync().ConfigureAwait(false);
         }
 
@@ -99,15 +109,17 @@ internal sealed class CoveredReplay<TState>(
     }
 
     /// <summary>Whether unknown earlier updates may change a verdict. A role that the snapshot still shows counts as unchanged.</summary>
-    private bool MayDiffer(LogEntry entry, TState before) =>
-        _table.MayWriteIn(before, self) != _table.MayWriteIn(cut.State, self)
+    /// <remarks>Any reducer might throw. Doubting all updates for that reason would bury the real doubts.</remarks>
+    private bool MayDiffer(LogEntry entry, TState before, UnappliedCause? refusal) =>
+        refusal is { Reason: UnappliedReason.Exception }
+        || _table.MayWriteIn(before, self) != _table.MayWriteIn(cut.State, self)
         || _table.IsRevokedIn(before, self) != _table.IsRevokedIn(cut.State, self)
         || (entry.Action is ActionGroup group ? group.Parts.Select(static part => part.Kind) : [entry.Kind])
             .Any(kind => _table.HasGuardOnState(_table.WithoutVersion(kind)));
 }
 
 /// <param name="Update">An update of this peer's key that a snapshot covers.</param>
-/// <param name="Refusal">Why a guard refuses it after the known updates; <see langword="null"/> if none does.</param>
+/// <param name="Refusal">Why it has no effect after the known updates; <see langword="null"/> if it has one.</param>
 /// <param name="IsCertain">Whether the cutter has come to the same result.</param>
 /// <param name="IsMoved">Whether it has another place in this peer's history, which may have given it another verdict.</param>
 internal readonly record struct CoveredVerdict(Update Update, UnappliedCause? Refusal, bool IsCertain, bool IsMoved);

@@ -5,12 +5,11 @@ using Scuttlegen.Runtime;
 namespace Scuttlegen.Sync;
 
 /// <summary>
-/// Without an authority, a snapshot does not say which updates a guard has refused. So before the log begins with another peer's cut, a job
+/// Without an authority, a snapshot does not say which updates were rejected. So before the log begins with another peer's cut, a job
 /// judges this key's updates in it. The results are stored before the cut.
 /// </summary>
 internal sealed class CutReview<TState>(
     ModuleContext context,
-    ReplayTable<TState> table,
     ReplicaParts<TState> parts,
     CutChoice<TState> cuts,
     Rejections<TState> rejections,
@@ -22,14 +21,17 @@ internal sealed class CutReview<TState>(
     /// <summary>Implements <see cref="CutChoice{TState}.Review"/>.</summary>
     public Job? CreateJob(CutWithState<TState> cut)
     {
-        if (!table.HasGuards) return null;
+        if (!search.MayFindAny && !(search.IsOn && MayReorder(cut))) return null;
         var former = cuts.Covered.ToDictionary(static feed => feed.Source);
         var changed = cut.Snapshot.Feeds.Where(feed => feed.Hash != former.GetValueOrDefault(feed.Source)?.Hash).ToList();
         if (!changed.Exists(feed => feed.Source.Peer == context.Self.Peer) || MatchesHistory(cut)) return null;
 
         var history = parts.Timeline.GetHistory();
         var isComparable = history.Cut?.Hash == cuts.Current?.Chain.Hash && !changed.Exists(IsOtherBranch);
-        var replay = new CoveredReplay<TState>(history, parts.Feeds.Sources, context.Self.Peer, former, cut, isComparable);
+        var replay = new CoveredReplay<TState>(history, parts.Feeds.Sources, context.Self.Peer, former, cut, isComparable)
+        {
+            IsHistoryAccepted = !search.MayFindAny,
+        };
         return new Job<List<CoveredVerdict>>(replay.JudgeAsync, Succeed, Fail);
 
         void Succeed(List<CoveredVerdict> verdicts)
@@ -72,15 +74,19 @@ internal sealed class CutReview<TState>(
     }
 
     /// <summary>Whether the history begins with exactly the covered updates, as it usually does on a connected peer.</summary>
-    private bool MatchesHistory(CutWithState<TState> cut)
+    private bool MatchesHistory(CutWithState<TState> cut) =>
+        parts.Timeline is { HasUnmerged: false, Rewriting: null, Halt: null, Decoder.Locked.Count: 0 }
+        && !parts.Intake.UnknownKinds.Any()
+        && cut.Snapshot.Feeds.All(Holds)
+        && !MayReorder(cut);
+
+    /// <summary>Whether the cutter may have folded the updates of the history in another order, in which one of them may throw.</summary>
+    private bool MayReorder(CutWithState<TState> cut)
     {
         var (feeds, record) = (parts.Feeds, cut.Chain.Record);
         var ends = cut.Snapshot.Feeds.ToDictionary(static feed => feed.Source, static feed => feed.Sequence);
-        return parts.Timeline is { HasUnmerged: false, Rewriting: null, Halt: null, Decoder.Locked.Count: 0 }
-            && record.Previous == parts.Timeline.Cut?.Hash
-            && !parts.Intake.UnknownKinds.Any()
-            && cut.Snapshot.Feeds.All(Holds)
-            && !Enumerable.Range(0, feeds.Count).Any(index => HasLateUpdate(feeds[index], ends.GetValueOrDefault(feeds[index].Source)));
+        return record.Previous != parts.Timeline.Cut?.Hash
+            || Enumerable.Range(0, feeds.Count).Any(index => HasLateUpdate(feeds[index], ends.GetValueOrDefault(feeds[index].Source)));
 
         bool HasLateUpdate(Feed feed, ulong end) =>
             feed.LastSequence > Math.Max(end, feed.CoveredSequence) && feed[feed.FirstBatchAfter(end)].Header.BaseTime <= record.Time;

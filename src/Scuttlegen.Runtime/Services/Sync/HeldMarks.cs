@@ -77,6 +77,15 @@ internal sealed class HeldMarks : Module
         }
     }
 
+    /// <summary>Keeps only the marks of the archive.</summary>
+    public void ForgetPeers()
+    {
+        for (var i = 0; i < Own.Count; i++)
+        {
+            if (_own[i].Mark.Holder != default) Set(i, holder: default, sequence: 0);
+        }
+    }
+
     /// <summary>Marks the updates that other instances with this key have sent. Their authors hold them.</summary>
     /// <param name="self">The source under which this peer writes.</param>
     public void NoteReceived(Source self)

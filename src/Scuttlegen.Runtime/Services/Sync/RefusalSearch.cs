@@ -6,10 +6,13 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Sync;
 
 /// <summary>
-/// The rejections of a store without an authority: the updates of this peer's key that a guard refuses now. After a change of the history,
-/// a job judges the changed part again. So neither dispatching nor replaying pays for it.
+/// The rejections of a store without an authority: the updates of this peer's key that a guard refuses now, or that throw. After a change
+/// of the history, a job judges the changed part again. So neither dispatching nor replaying pays for it.
 /// </summary>
-/// <remarks>It begins when the application first uses the status, and from then on with each opening.</remarks>
+/// <remarks>
+/// It begins when the application first uses the status, and from then on with each opening. In a store without guards, no job runs until
+/// one of these updates has thrown.
+/// </remarks>
 internal sealed class RefusalSearch<TState>(Replica<TState> replica, Rejections<TState> rejections, ILogger logger) : Module
 {
     private const int UpdatesPerStep = 256;
@@ -32,22 +35,39 @@ internal sealed class RefusalSearch<TState>(Replica<TState> replica, Rejections<
 
     public bool IsOn { get; private set; }
 
+    /// <summary>Whether an update of this peer's key has ever thrown. It is stored, because a saved state hides the exception.</summary>
+    public bool HasThrown
+    {
+        get => field || replica.Parts.Timeline.HasOwnUpdateThrown;
+        set;
+    }
+
+    /// <summary>Whether the history may have an update of this peer's key that is rejected.</summary>
+    public bool MayFindAny => replica.Table.HasGuards || HasThrown;
+
     /// <summary>A hash of the updates and the code that were judged last.</summary>
     public ulong? Progress { get; private set; }
 
     // Folding a halted history might crash the process.
     private bool IsDue => IsOn
+        && MayFindAny
         && replica.Parts.Timeline.Halt is null
         && (_judged?.Changes, _judged?.History.Count) != (replica.HistoryChanges, replica.UpdateCount);
 
-    public void Begin() => IsOn = replica.Table.HasGuards;
+    public void Begin()
+    {
+        IsOn = true;
+
+        // A progress tells the next opening that the application uses the status.
+        if (!MayFindAny) Progress ??= 0;
+    }
 
     /// <summary>Goes on from the <see cref="Progress"/> of an earlier session.</summary>
     public void Resume(ulong progress)
     {
         Begin();
         Progress = progress;
-        if (IsOn && Take() is var now && now.Hash == progress) _judged = now;
+        if (MayFindAny && Take() is var now && now.Hash == progress) _judged = now;
     }
 
     /// <summary>Notes that the verdicts of a <see cref="CutReview{TState}"/> overrule those of the present history.</summary>
@@ -65,7 +85,7 @@ internal sealed class RefusalSearch<TState>(Replica<TState> replica, Rejections<
         {
             if (_lane.MayStart()) _lane.Start(CreateJob(outlastsClosing: false));
         }
-        else if (!_isLastStarted && _judged is not null)
+        else if (!_isLastStarted && (_judged ?? _beforeCut) is not null)
         {
             // Closing has cancelled the lane's job. Judge the last changes, so that the next opening need not judge the whole history.
             _isLastStarted = true;
@@ -118,7 +138,7 @@ internal sealed class RefusalSearch<TState>(Replica<TState> replica, Rejections<
         var judge = new UpdateJudge<TState>(history.Table, context);
         for (var i = first; i < end; i++)
         {
-            var refusal = judge.Fold(in history.EntryAt(i), ref state) is { Reason: UnappliedReason.Guard } cause ? cause : null;
+            var refusal = judge.Fold(in history.EntryAt(i), ref state) is { DependsOnState: true } cause ? cause : null;
             if (IsOwn(i) && history[i] is var update && (refusal is not null || isKnown(update.Stamp)))
                 findings.Verdicts.Add(update.Stamp, (update, refusal));
             if (i % UpdatesPerStep == 0) await job.PauseAsync().ConfigureAwait(false);

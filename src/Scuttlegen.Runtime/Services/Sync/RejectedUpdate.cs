@@ -18,7 +18,7 @@ public sealed class RejectedUpdate
     internal bool IsInDoubt { get; init; }
 
     /// <summary>Whether the update is in doubt, and was never listed as rejected. The store may then drop or erase its copy.</summary>
-    internal bool IsErasable => IsInDoubt && Cause.DecidedBy is null;
+    internal bool IsErasable => IsInDoubt && IsUnknown(Cause);
 
     /// <summary>
     /// Removes the update from the <see cref="SyncStatus"/> at once, and deletes the copy. Completes when that is durable. Dismissing
@@ -34,4 +34,7 @@ public sealed class RejectedUpdate
     public override string ToString() => IsInDoubt
         ? $"Update {Update.Stamp:S} ({Cause.Kind}) may have been refused."
         : $"Update {Update.Stamp:S} ({Update.Kind}) was rejected. {Cause.Message}";
+
+    /// <summary>Whether a cause names neither a guard nor an exception.</summary>
+    internal static bool IsUnknown(UnappliedCause cause) => cause is { Reason: UnappliedReason.Guard, DecidedBy: null };
 }

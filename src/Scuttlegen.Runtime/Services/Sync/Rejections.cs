@@ -94,7 +94,7 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
     {
         var refused = doubts.ToLookup(static doubt => doubt.Refusal is not null);
         foreach (var (update, refusal) in refused[true].Concat(refused[false].TakeLast(MaxDoubts)))
-            PutDoubt(update, refusal ?? new(UnappliedReason.Guard, update.Kind, Detail: "A guard may have refused the update."));
+            PutDoubt(update, refusal ?? new(UnappliedReason.Guard, update.Kind, Detail: "The update may have been rejected."));
         foreach (var oldest in InDoubt.Where(static doubt => doubt.IsErasable).SkipLast(MaxDoubts)) RemoveBeforeCut(oldest.Update.Stamp);
     }
 
@@ -176,7 +176,7 @@ internal sealed class Rejections<TState>(Replica<TState> replica, SideWriter wri
 
     private void PutDoubt(Update update, UnappliedCause cause)
     {
-        if (cause.DecidedBy is null && IsPruned(update)) update = update with { Kind = null, Action = null };
+        if (RejectedUpdate.IsUnknown(cause) && IsPruned(update)) update = update with { Kind = null, Action = null };
         List(update, cause, isInDoubt: true);
         writer.PutBeforeCut(Prefix + update.Stamp, Encode(update, cause, isInDoubt: true));
     }

@@ -122,6 +122,7 @@ public abstract class StoreSync
     /// that other peers accept them. Correct the clock first. Completes when the result is durable, also while the store is offline.
     /// </summary>
     /// <remarks>
+    /// A store does this by itself once another peer or the archive agrees with its clock, so few programs need the call.
     /// The updates keep their order and their ids, and each takes effect once. This peer changes to a new source, and all peers raise
     /// <see cref="ForkDetected"/>. Without <see cref="GossipStoreAttribute.OrdersByClock"/>, the call does nothing.
     /// </remarks>

@@ -39,6 +39,9 @@ internal sealed class StoreSync<TState> : StoreSync
 
     public override TimeSpan? TimeSinceRestore => _access.Read(_ => _tracker.TimeSinceRestore);
 
+    /// <inheritdoc cref="SyncTracker{TState}.AwaitsFirstSync"/>
+    public bool AwaitsFirstSync => _access.Read(_ => _tracker.AwaitsFirstSync);
+
     public override bool MayWrite => _access.Read(static replica => replica.MayWrite(replica.Self));
 
     public override long DecidedCount => _access.Read(static replica => (long)(replica.Order?.Chain.End.Position ?? 0));
@@ -67,6 +70,7 @@ internal sealed class StoreSync<TState> : StoreSync
     public void Follow(Archiver archiver)
     {
         _archiver = archiver;
+        using (_access.Gate.Enter()) _tracker.AddArchive();
         archiver.Changed += NoteArchive;
         _access.Announce(NoteArchive);
 
@@ -194,7 +198,7 @@ internal sealed class StoreSync<TState> : StoreSync
     {
         cancellationToken.ThrowIfCancellationRequested();
         _driver.ThrowIfUnusable();
-        if (!_driver.Table.OrdersByClock) return 0;
+        if (!_access.Read(static replica => replica.Parts.Feeds.OrdersByClock)) return 0;
         if (_driver.Table.HasAuthority)
             throw new InvalidOperationException("A store with an authority restamps by itself. Correct the clock, and connect to it.");
         var request = _access.Change(static replica => replica.Restamper.Request());

@@ -6,8 +6,8 @@ namespace Scuttlegen.Sync;
 /// The stored sync status of one log. It is stored under the log's source, because the tabs of a browser share the side store.
 /// </summary>
 /// <remarks>
-/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync, unsent after, restored at]</c>.
-/// The last three fields may be null or left out. Later versions may append fields.
+/// <c>[has synced, last contact or null, progress or null, [source, sequence, holder, …], last sync, unsent after, restored at,
+/// has thrown]</c>. The last four fields may be left out, and the first three of these may be null. Later versions may append fields.
 /// </remarks>
 /// <param name="HasSynced">Whether the store was up to date once.</param>
 /// <param name="LastContact">When the other side last answered.</param>
@@ -31,8 +31,12 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
     /// <inheritdoc cref="SyncAges.RestoredAt"/>
     public DateTimeOffset? RestoredAt { get; init; }
 
+    /// <inheritdoc cref="RefusalSearch{TState}.HasThrown"/>
+    public bool HasThrown { get; init; }
+
     private int AddedFields => this switch
     {
+        { HasThrown: true } => 4,
         { RestoredAt: not null } => 3,
         { UnsentAfter: not null } => 2,
         { LastSync: not null } => 1,
@@ -56,6 +60,7 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
             LastSync = added < 1 || reader.TryReadNull() ? null : reader.ReadDateTimeOffset(),
             UnsentAfter = added < 2 || reader.TryReadNull() ? null : reader.ReadUInt64(),
             RestoredAt = added < 3 || reader.TryReadNull() ? null : reader.ReadDateTimeOffset(),
+            HasThrown = added >= 4 && reader.ReadBoolean(),
         };
     }
 
@@ -81,6 +86,8 @@ internal sealed record SyncRecord(bool HasSynced, DateTimeOffset? LastContact, u
         if (UnsentAfter is { } sent) writer.WriteUInt64(sent);
         else if (AddedFields > 2) writer.WriteNull();
         if (RestoredAt is { } restoredAt) writer.WriteDateTimeOffset(restoredAt);
+        else if (AddedFields > 3) writer.WriteNull();
+        if (HasThrown) writer.WriteBoolean(true);
         return writer.Written.ToArray();
     }
 }

@@ -66,13 +66,13 @@ public sealed class SyncStatus
 
     /// <summary>
     /// The rejected updates of this peer's key that were not dismissed, in stamp order. They survive restarts and cuts of the log. Without
-    /// an authority, these are the updates that a guard refuses now: an update leaves the list if a late update makes it count again.
-    /// It moves to <see cref="InDoubt"/> if a snapshot may have accepted it.
+    /// an authority, these are the updates that a guard refuses now, or for which a guard or reducer throws. An update leaves the list
+    /// if a late update makes it count again. It moves to <see cref="InDoubt"/> if a snapshot may have accepted it.
     /// </summary>
     public ImmutableArray<RejectedUpdate> Rejected { get; }
 
     /// <summary>
-    /// The updates of this peer's key that a guard may have refused (<see cref="UpdatesInDoubt"/>), in stamp order. They may also have
+    /// The updates of this peer's key that may have been rejected (<see cref="UpdatesInDoubt"/>), in stamp order. They may also have
     /// taken effect, so check the state before you dispatch one again. They survive restarts until they are dismissed.
     /// </summary>
     /// <remarks>

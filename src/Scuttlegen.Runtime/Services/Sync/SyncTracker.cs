@@ -37,6 +37,7 @@ internal sealed class SyncTracker<TState> : Module
     // What the record in the side store says, or will say soon.
     private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact, ulong? UnsentAfter) _written;
     private DateTimeOffset? _writtenRestore;
+    private bool _writtenThrown;
     private TimeSpan _writtenAt;
 
     /// <summary>Creates the modules for a replica that has loaded its log.</summary>
@@ -69,7 +70,7 @@ internal sealed class SyncTracker<TState> : Module
             _refusals = new RefusalSearch<TState>(replica, Rejections, logger);
             var unheld = new UnheldUpdates<TState>(replica, _marks);
             _pending = unheld;
-            var review = new CutReview<TState>(replica.Context, replica.Table, replica.Parts, replica.Cuts, Rejections, _refusals, logger);
+            var review = new CutReview<TState>(replica.Context, replica.Parts, replica.Cuts, Rejections, _refusals, logger);
             replica.Cuts.Review = review.CreateJob;
             modules.AddRange([_marks, _refusals, unheld, review]);
         }
@@ -114,6 +115,15 @@ internal sealed class SyncTracker<TState> : Module
     /// <summary>If the storage has never synced, the rejections of other sources up to this time count as dismissed.</summary>
     public DateTimeOffset? DismissesBefore { get; init; }
 
+    /// <summary>Whether the store has opened with an empty log that it has not created.</summary>
+    public bool BeganEmpty { get; init; }
+
+    /// <summary>Whether the store was told where to get its data: from an archive, or from a peer that it dials.</summary>
+    public bool HasOrigin { get; set; }
+
+    /// <summary>Whether the state may be empty only because the first sync is still to come.</summary>
+    public bool AwaitsFirstSync => BeganEmpty && HasOrigin && !_hasSynced;
+
     /// <summary>Whether the store can ever be up to date.</summary>
     public bool CanSync { get; }
 
@@ -126,7 +136,7 @@ internal sealed class SyncTracker<TState> : Module
         get
         {
             var now = Unwritten;
-            if (_ages.RestoredAt != _writtenRestore) return TimeSpan.Zero;
+            if (_ages.RestoredAt != _writtenRestore || HasThrown != _writtenThrown) return TimeSpan.Zero;
             if (now == _written) return TimeSpan.MaxValue;
             if (_replica.Context.IsClosing || (now.Source, now.HasSynced) != (_written.Source, _written.HasSynced)) return TimeSpan.Zero;
             if ((now.Marks, now.Progress) != (_written.Marks, _written.Progress)) return _writtenAt + (_isActive ? ShortPause : LongPause);
@@ -139,6 +149,8 @@ internal sealed class SyncTracker<TState> : Module
 
     private (Source Source, bool HasSynced, long Marks, ulong? Progress, DateTimeOffset? LastContact, ulong? UnsentAfter) Unwritten =>
         (_replica.Self, _hasSynced, _marks?.Changes ?? 0, _refusals?.Progress, Contact.LastContact, UnsentAfter);
+
+    private bool HasThrown => _refusals?.HasThrown == true;
 
     // An authority asks for the updates that it lacks, and its devices wait for their verdicts.
     private ulong? UnsentAfter => _marks is not null && CanSync ? _replica.Parts.Own.UnsentAfter : null;
@@ -218,6 +230,16 @@ internal sealed class SyncTracker<TState> : Module
         _refusals?.Begin();
     }
 
+    /// <summary>Notes that the store has an archive. Call it before the first turn.</summary>
+    public void AddArchive()
+    {
+        HasOrigin = true;
+
+        // A keeper cannot tell whether its store has an authority.
+        Contact.RequiresArchive = _replica.Context.Options.SyncRequiresArchive ?? (Verdicts is null && !_replica.Table.IsKeeper);
+        if (Contact.RequiresArchive) _marks!.ForgetPeers();
+    }
+
     public void NoteArchive(Archiver archiver)
     {
         _archiver = archiver;
@@ -253,10 +275,10 @@ internal sealed class SyncTracker<TState> : Module
         if (now - _sampled.At >= SampleInterval || _replica.Context.IsClosing) Sample();
         if (now < Deadline) return;
         var former = _written.Source;
-        (_written, _writtenRestore, _writtenAt) = (Unwritten, _ages.RestoredAt, now);
+        (_written, _writtenRestore, _writtenThrown, _writtenAt) = (Unwritten, _ages.RestoredAt, HasThrown, now);
         var marks = (_marks?.Own ?? []).Select(static own => own.Mark).Where(static mark => mark.Sequence > 0);
         var record = new SyncRecord(_hasSynced, Contact.LastContact, _refusals?.Progress, [.. marks.TakeLast(SyncRecord.MaxMarks)]);
-        record = record with { LastSync = _ages.LastSync, UnsentAfter = UnsentAfter, RestoredAt = _ages.RestoredAt };
+        record = record with { LastSync = _ages.LastSync, UnsentAfter = UnsentAfter, RestoredAt = _ages.RestoredAt, HasThrown = HasThrown };
         _writer.Put(SyncRecord.KeyOf(_replica.Self), record.ToBytes());
         if (former != _replica.Self) _writer.Put(SyncRecord.KeyOf(former), null);
     }
@@ -311,7 +333,9 @@ internal sealed class SyncTracker<TState> : Module
     {
         (_hasSynced, Contact.LastContact) = (record.HasSynced, record.LastContact);
         _ages.Resume(record);
-        _marks?.Load(record.Marks.Where(mark => mark.Holder == default || !Contact.RequiresArchive));
+        _marks?.Load(record.Marks);
+        _refusals?.HasThrown = record.HasThrown;
+        _writtenThrown = record.HasThrown && _refusals is not null;
         if (record.Progress is { } progress) _refusals?.Resume(progress);
 
         // A short run may end before any peer has asked for the updates of earlier runs, and its own updates would wait behind that gap.

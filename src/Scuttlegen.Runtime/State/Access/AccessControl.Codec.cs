@@ -17,20 +17,29 @@ public sealed partial class AccessControl : ICborCodec<AccessControl>
     // The peer, the head of an array, the role, and the peer that gave it.
     private const int MaxGrantBytes = FieldSize.PeerId + FieldSize.Small + FieldSize.Small + FieldSize.PeerId;
     private const int RequiredFields = 3;
+    private const int FieldsWithVersion = 4;
+    private const int FieldsWithPlaces = 5;
     private const int FieldsWithPeople = 6;
+    private const int AllFields = 7;
 
     static int ICborCodec<AccessControl>.GetMaxSize(AccessControl value)
     {
         ArgumentNullException.ThrowIfNull(value);
 
         var grants = checked(CborSize.OfHead(value.Grants.Count) + (value.Grants.Count * MaxGrantBytes));
-        return checked(MaxHeadBytes + grants + FieldSize.UInt32 + value._people.GetMaxSize());
+        return checked(MaxHeadBytes + grants + FieldSize.UInt32 + value._people.GetMaxSize() + (value._places?.GetMaxSize() ?? 0));
     }
 
     static void ICborCodec<AccessControl>.Write(ref CborWriter writer, AccessControl value)
     {
         ArgumentNullException.ThrowIfNull(value);
-        var fields = !value._people.IsEmpty ? FieldsWithPeople : RequiredFields + (value.MinimumVersion > 1 ? 1 : 0);
+        var fields = (HasPeople: !value._people.IsEmpty, HasPlaces: value._places is not null) switch
+        {
+            (true, true) => AllFields,
+            (true, false) => FieldsWithPeople,
+            (false, true) => FieldsWithPlaces,
+            (false, false) => value.MinimumVersion > 1 ? FieldsWithVersion : RequiredFields,
+        };
         writer.WriteArrayHeader(fields);
         if (value.RootOwner is { } owner) writer.WritePeerId(owner);
         else writer.WriteNull();
@@ -45,23 +54,25 @@ public sealed partial class AccessControl : ICborCodec<AccessControl>
         }
 
         if (fields > RequiredFields) writer.WriteUInt32((uint)value.MinimumVersion);
-        if (fields == FieldsWithPeople) value._people.Write(ref writer);
+        if (!value._people.IsEmpty) value._people.Write(ref writer);
+        value._places?.Write(ref writer);
     }
 
     static AccessControl ICborCodec<AccessControl>.Read(ref CborReader reader)
     {
         var start = reader.Position;
         var fields = reader.ReadArrayHeader();
-        if (fields is not (RequiredFields or RequiredFields + 1 or FieldsWithPeople))
-            throw new WireFormatException(WireFormatError.OutOfRange, start, $"An access control has 3, 4 or 6 fields, not {fields}");
+        if (fields is < RequiredFields or > AllFields)
+            throw new WireFormatException(WireFormatError.OutOfRange, start, $"An access control has 3 to 7 fields, not {fields}");
         reader.Enter();
         PeerId? owner = reader.TryReadNull() ? null : reader.ReadPeerId();
         var defaultRole = AccessRoles.Read(ref reader, AccessRole.Writer);
         var grants = ReadGrants(ref reader);
-        var minimumVersion = fields == RequiredFields ? 1 : ReadMinimumVersion(ref reader, fields == FieldsWithPeople ? 1u : 2u);
-        var people = fields == FieldsWithPeople ? PeopleTable.Read(ref reader) : PeopleTable.Empty;
+        var minimumVersion = fields == RequiredFields ? 1 : ReadMinimumVersion(ref reader, fields == FieldsWithVersion ? 2u : 1u);
+        var people = fields >= FieldsWithPeople ? PeopleTable.Read(ref reader) : PeopleTable.Empty;
+        var places = fields is FieldsWithPlaces or AllFields ? RefusedPlaces.Read(ref reader) : null;
         reader.Leave();
-        var read = new AccessControl(owner, defaultRole, grants, people, minimumVersion);
+        var read = new AccessControl(owner, defaultRole, grants, people, places, minimumVersion);
         if (!read.IsTree())
         {
             throw new WireFormatException(

@@ -12,7 +12,7 @@ public sealed partial class AccessControl
     public static AccessControl Begin(AccessControl state, Genesis genesis)
     {
         ArgumentNullException.ThrowIfNull(genesis);
-        return new(genesis.Owner, genesis.DefaultRole, NoGrants, PeopleTable.Empty);
+        return new(genesis.Owner, genesis.DefaultRole, NoGrants, PeopleTable.Empty, places: null);
     }
 
     /// <summary>
@@ -128,7 +128,7 @@ public sealed partial class AccessControl
         var isRoot = author == state.RootOwner;
         grants = isRoot ? grants.Remove(to) : grants.SetItem(to, new AccessGrant(AccessRole.Owner, state.Grants[author].By));
         grants = grants.SetItem(author, new AccessGrant(AccessRole.Writer, to));
-        return new(isRoot ? to : state.RootOwner, state.DefaultRole, grants, inherited._people, state.MinimumVersion);
+        return new(isRoot ? to : state.RootOwner, state.DefaultRole, grants, inherited._people, state._places, state.MinimumVersion);
     }
 
     /// <summary>Whether the author is an owner, and the action would raise the minimum version.</summary>
@@ -149,7 +149,7 @@ public sealed partial class AccessControl
     public static AccessControl RaiseMinimumVersion(AccessControl state, MinimumVersionRaised action, ReplayContext context)
     {
         ArgumentNullException.ThrowIfNull(state);
-        return new(state.RootOwner, state.DefaultRole, state.Grants, state._people, MinimumAfter(action, context));
+        return new(state.RootOwner, state.DefaultRole, state.Grants, state._people, state._places, MinimumAfter(action, context));
     }
 
     private static int MinimumAfter(MinimumVersionRaised action, ReplayContext context)

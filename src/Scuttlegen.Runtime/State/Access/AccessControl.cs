@@ -39,14 +39,19 @@ public sealed partial class AccessControl : IEquatable<AccessControl>
 
     private readonly PeopleTable _people;
 
+    // Null until the store keeps places.
+    private readonly RefusedPlaces? _places;
+
     private AccessControl(
         PeerId? rootOwner,
         AccessRole defaultRole,
         ImmutableSortedDictionary<PeerId, AccessGrant> grants,
         PeopleTable people,
+        RefusedPlaces? places,
         int minimumVersion = 1)
     {
         _people = people;
+        _places = places;
         MinimumVersion = minimumVersion;
         RootOwner = rootOwner;
         DefaultRole = defaultRole;
@@ -54,7 +59,7 @@ public sealed partial class AccessControl : IEquatable<AccessControl>
     }
 
     /// <summary>The value before the genesis is applied. No peer has a role, and none can be given one.</summary>
-    public static AccessControl Initial { get; } = new(null, AccessRole.None, NoGrants, PeopleTable.Empty);
+    public static AccessControl Initial { get; } = new(null, AccessRole.None, NoGrants, PeopleTable.Empty, places: null);
 
     /// <summary>
     /// The owner above all others: the one that the genesis names, or its successor after an <see cref="OwnershipTransferred"/>.
@@ -142,7 +147,8 @@ public sealed partial class AccessControl : IEquatable<AccessControl>
             && MinimumVersion == other.MinimumVersion
             && Grants.Count == other.Grants.Count
             && Grants.SequenceEqual(other.Grants)
-            && _people.HasSameEntries(other._people));
+            && _people.HasSameEntries(other._people)
+            && (_places?.HasSameEntries(other._places) ?? other._places is null));
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as AccessControl);
@@ -157,7 +163,7 @@ public sealed partial class AccessControl : IEquatable<AccessControl>
         : DefaultRole;
 
     private AccessControl With(ImmutableSortedDictionary<PeerId, AccessGrant> grants, PeopleTable? people = null) =>
-        new(RootOwner, DefaultRole, grants, people ?? _people, MinimumVersion);
+        new(RootOwner, DefaultRole, grants, people ?? _people, _places, MinimumVersion);
 
     /// <summary>
     /// Describes the value for people: the root owner, the default role, the number of <see cref="Grants"/>, a minimum version that was

@@ -4,9 +4,9 @@ using Scuttlegen.Wire;
 namespace Scuttlegen.Runtime;
 
 /// <summary>
-/// Connects a store with an authority to texts and lists, which the runtime does not know. It collects the places of a rejected insertion,
-/// and offers them to later reducers. All peers get the same answers, because only confirmed rejections from before the running update
-/// count. Only generated code and <c>Scuttlegen.Crdt</c> use this class.
+/// Connects a store to texts and lists, which the runtime does not know. It collects the places of a rejected insertion, and offers them
+/// to later reducers. All peers get the same answers, because only confirmed rejections from before the running update count, and the
+/// places in the state. Only generated code and <c>Scuttlegen.Crdt</c> use this class.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class RejectedEdits
@@ -29,8 +29,8 @@ public static class RejectedEdits
     /// <summary>Whether <see cref="GetPlaces"/> is writing an action on this thread. Edits then call <see cref="Collect"/>.</summary>
     public static bool IsCollecting => _collected is not null;
 
-    /// <summary>Whether <see cref="Find"/> can find anything on this thread. It cannot in a store without an authority.</summary>
-    public static bool AreOffered => _running is not null;
+    /// <summary>Whether <see cref="Find"/> can find anything on this thread.</summary>
+    public static bool AreOffered => _running is not null || _folding?.RefusedPlaces is not null;
 
     /// <summary>
     /// Gets the places of the edit in an action. It writes the action, and the edit reports its places as it is written. So the edit is
@@ -82,7 +82,7 @@ public static class RejectedEdits
             if (edit.Part == part) return edit.Bytes;
         }
 
-        return default;
+        return _folding?.RefusedPlaces?.Find(source, sequence, part) ?? default;
     }
 
     /// <summary>Offers the places of a context on this thread, until the result is disposed.</summary>

@@ -52,6 +52,9 @@ public abstract class ReplayTable<TState>
     /// <inheritdoc cref="GossipStoreAttribute.OrdersByClock" path="/summary"/>
     public virtual bool OrdersByClock => false;
 
+    /// <summary>Whether the store's attribute leaves <see cref="OrdersByClock"/> at its default.</summary>
+    public virtual bool HasDefaultOrder => false;
+
     /// <summary>
     /// The latest version of the application for which the store has reducers and guards. It may be later than
     /// <see cref="ApplicationVersion"/>.
@@ -353,6 +356,24 @@ public abstract class ReplayTable<TState>
     /// <param name="action">The action.</param>
     /// <returns>The places; <see langword="null"/> if the action inserts nothing.</returns>
     public virtual byte[]? GetPlaces(int kind, object action) => null;
+
+    /// <summary>Calls <see cref="GetPlaces"/> for an update with one action, whichever version wrote it.</summary>
+    protected byte[]? PlacesOf(in LogEntry entry) => GetPlaces(WithoutVersion(entry.Kind), entry.Action!);
+
+    /// <summary>The state after a guard has refused an action: see <see cref="GossipStoreAttribute.KeepsPlacesSince"/>.</summary>
+    public virtual TState KeepPlaces(TState state, in LogEntry entry, ReplayContext context) => state;
+
+    /// <summary>
+    /// Whether <c>Dispatch</c> refuses an action without effect. An authority judges it in another state, in which it may have one. But
+    /// it never sees a local action.
+    /// </summary>
+    internal bool JudgesAlone(int kind) => !HasAuthority || (kind != LogEntry.GroupKind && kind >= Kinds.Length);
+
+    /// <summary>Checks the validation attributes of a new action. Replays do not ask.</summary>
+    /// <param name="kind">An index of <see cref="Kinds"/>, or of a local kind.</param>
+    /// <param name="action">The action.</param>
+    /// <returns>The first broken rule, as <c>Type.Member.Rule</c>; <see langword="null"/> if the action is valid.</returns>
+    public virtual string? FindBrokenRule(int kind, object action) => null;
 
     /// <summary>Whether the authority has accepted the update that is being folded. Guards must not judge such an update again.</summary>
     protected static bool IsConfirmed(ReplayContext context) => context?.IsConfirmed == true;

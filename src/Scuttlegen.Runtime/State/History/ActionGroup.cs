@@ -29,8 +29,7 @@ public sealed class ActionGroup : IReadOnlyList<IGossipAction>
         : this(parts)
     {
         Tag = other.Tag;
-        Judged = other.Judged;
-        RefusesDefaultArrays = other.RefusesDefaultArrays;
+        Logged = other.Logged;
     }
 
     /// <summary>The number of actions.</summary>
@@ -43,14 +42,8 @@ public sealed class ActionGroup : IReadOnlyList<IGossipAction>
     /// <summary>The extensions for the batch of this update, while it is being dispatched.</summary>
     internal BatchTag Tag { get; init; }
 
-    /// <summary>
-    /// If set, the update is logged only if it takes effect now. This is called under the store's lock: with the cause of a refusal, or
-    /// with <see langword="null"/> once the update is logged.
-    /// </summary>
-    internal Action<UnappliedCause?>? Judged { get; init; }
-
-    /// <summary>Whether the check for <see cref="Judged"/> refuses an action that holds a default <c>ImmutableArray</c>.</summary>
-    internal bool RefusesDefaultArrays { get; init; }
+    /// <summary>Is called under the store's lock when this update has entered the log.</summary>
+    internal Action? Logged { get; init; }
 
     /// <summary>The action with this index, in the order in which they were given to <c>Dispatch</c>.</summary>
     /// <exception cref="IndexOutOfRangeException">There is no such action.</exception>

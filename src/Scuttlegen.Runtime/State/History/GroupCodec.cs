@@ -114,7 +114,8 @@ internal static class GroupCodec
     private static ActionRefusedException TooLarge(ActionGroup group) => new(
         ActionGroup.Kind,
         $"The {group.Count} actions have more than {WireLimits.MaxPayloadBytes} bytes together, which is the most that one update holds. "
-            + "Dispatch fewer actions at once, or add large content as an attachment.");
+            + "Dispatch fewer actions at once, or add large content as an attachment.",
+        InvalidValue.LargeAction);
 
     private static WireFormatException Invalid(int offset, string detail) => new(WireFormatError.OutOfRange, offset, detail);
 }

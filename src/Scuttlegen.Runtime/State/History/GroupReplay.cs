@@ -34,6 +34,7 @@ internal static class GroupReplay
                 if (table.HasGuards && table.FindRefusingGuard(in part, current, context) is { } guard)
                 {
                     table.NoteRefused(in part, guard);
+                    state = KeepPlaces(table, in entry, state, context);
                     return true;
                 }
 
@@ -56,6 +57,19 @@ internal static class GroupReplay
         {
             context.EndParts();
         }
+    }
+
+    /// <summary>The state after a guard has refused an update of several actions. Each of them leaves its places.</summary>
+    public static TState KeepPlaces<TState>(ReplayTable<TState> table, in LogEntry entry, TState state, ReplayContext context)
+    {
+        var group = (ActionGroup)entry.Action!;
+        for (var i = 0; i < group.Count; i++)
+        {
+            context.BeginPart(in entry, i, group.Count);
+            state = table.KeepPlaces(state, PartOf(in entry, group, i), context);
+        }
+
+        return state;
     }
 
     /// <summary>An entry that holds only one action of an update.</summary>

@@ -157,6 +157,9 @@ public sealed class ReplayContext
     /// <summary>The places that rejected edits have left before the update that is being folded; <see langword="null"/> if none.</summary>
     internal RejectedPlaces? Places { get; set; }
 
+    /// <summary>The places of refused edits in the state before the update that is being folded; <see langword="null"/> if none.</summary>
+    internal RefusedPlaces? RefusedPlaces { get; set; }
+
     /// <summary>The index in the history of the update that is being folded. Only places before it count.</summary>
     internal int Position { get; set; } = int.MaxValue;
 
@@ -171,6 +174,15 @@ public sealed class ReplayContext
 
     /// <summary>Gets a message if a reducer loses a write. Trials and queries of the history have no such callback.</summary>
     internal Action<string>? WriteLost { get; init; }
+
+    /// <summary>
+    /// What a reducer has done that loses data, and what to write instead. Libraries set it. A store refuses to write such an update, but a
+    /// stored one replays as it did.
+    /// </summary>
+    internal string? Mistake { get; set; }
+
+    /// <summary>Whether the update is new, and not logged yet. Only then does anybody read <see cref="Mistake"/>.</summary>
+    internal bool IsWriting { get; set; }
 
     /// <inheritdoc cref="ReplayContexts.ReportLostWrite"/>
     internal void ReportLostWrite(Stamp stamp, string advice)

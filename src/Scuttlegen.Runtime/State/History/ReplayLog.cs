@@ -183,13 +183,36 @@ internal sealed partial class ReplayLog<TState>
 
     /// <summary>Folds one update and appends it. It must be the last in stamp order.</summary>
     /// <param name="entry">The update.</param>
-    /// <param name="threw">Takes the place of the report that a reducer threw. If it throws itself, nothing changes.</param>
     /// <exception cref="OutOfMemoryException">Memory ran out in a reducer; nothing changed.</exception>
     /// <exception cref="InsufficientExecutionStackException">A reducer recursed too deep; nothing changed.</exception>
-    public void Append(in LogEntry entry, ReducerThrewHandler? threw = null)
+    public void Append(in LogEntry entry)
     {
         _context.Predicts = false;
-        if (Halt is null) Fold(_table, new ReadOnlySpan<LogEntry>(in entry), ref _state, _context, threw ?? _reportAndGoOn);
+        var state = _state;
+        if (Halt is null) Fold(_table, new ReadOnlySpan<LogEntry>(in entry), ref state, _context, _reportAndGoOn);
+        Append(in entry, state);
+    }
+
+    /// <summary>Folds a new update as <see cref="Append(in LogEntry)"/> would, but neither appends it nor reports its failure.</summary>
+    /// <param name="table">The table that notes no refusals.</param>
+    /// <param name="entry">The update.</param>
+    /// <param name="context">The context; <see langword="null"/> for the log's own, which reports lost writes.</param>
+    /// <param name="state">The state after the update.</param>
+    /// <param name="mistake">The <see cref="ReplayContext.Mistake"/> of its reducers.</param>
+    /// <returns>Whether no reducer or guard has thrown.</returns>
+    public bool TryFold(ReplayTable<TState> table, in LogEntry entry, ReplayContext? context, out TState state, out string? mistake)
+    {
+        context ??= _context;
+        (context.Predicts, context.IsWriting, context.Mistake, state) = (false, true, null, _state);
+        var hasEnded = Fold(table, new ReadOnlySpan<LogEntry>(in entry), ref state, context, static (in _, _) => false);
+        (mistake, context.IsWriting) = (context.Mistake, false);
+        return hasEnded;
+    }
+
+    /// <summary>Appends an update with the state that folding it has given.</summary>
+    public void Append(in LogEntry entry, TState state)
+    {
+        _state = state;
         _log.Append(in entry);
         if (Halt is null && _log.Count >= _checkpoints.NextPosition(_log.Count)) _checkpoints.Add(_log.Count, _state, _log.Count);
     }

@@ -73,6 +73,9 @@ internal sealed partial class Timeline<TState>
     /// <summary>Describes the first write that a reducer has lost; <see langword="null"/> if none has.</summary>
     public string? LostWrite { get; private set; }
 
+    /// <summary>Whether a reducer or a guard has thrown for an update of this peer's key, since the store was opened.</summary>
+    public bool HasOwnUpdateThrown { get; private set; }
+
     public TState State => _log.State;
 
     public int Count => _log.Count + (Confirmed?.Count ?? 0);
@@ -164,8 +167,15 @@ internal sealed partial class Timeline<TState>
     /// <summary>Stops reducing updates. They are still held, stored and relayed.</summary>
     public void HaltBecause(Exception reason) => _log.HaltBecause(reason);
 
-    /// <inheritdoc cref="ReplayLog{TState}.Append"/>
-    public void Append(in LogEntry entry, ReducerThrewHandler? threw = null) => _log.Append(in entry, threw);
+    /// <inheritdoc cref="ReplayLog{TState}.Append(in LogEntry)"/>
+    public void Append(in LogEntry entry) => _log.Append(in entry);
+
+    /// <inheritdoc cref="ReplayLog{TState}.Append(in LogEntry, TState)"/>
+    public void Append(in LogEntry entry, TState state) => _log.Append(in entry, state);
+
+    /// <summary>Calls <see cref="ReplayLog{TState}.TryFold"/>. A trial reports no lost write, because it logs nothing.</summary>
+    public bool TryFold(in LogEntry entry, bool isTrial, out TState state, out string? mistake) =>
+        _log.TryFold(_table, in entry, isTrial ? NewContext() : null, out state, out mistake);
 
     /// <summary>
     /// Changes the history, and returns when the change is complete. If another change is being made on a copy, that one is made first.
@@ -278,6 +288,8 @@ internal sealed partial class Timeline<TState>
 
     private void ReportThrown(LogEntry entry, Exception exception)
     {
+        HasOwnUpdateThrown |= entry.Sequence > 0 && _sources[entry.Source].Peer == _self;
+
         // The same update throws in every replay, but is reported only once. When the set is full it is cleared, so an update may be
         // reported again.
         if (_thrown.Count == MaxThrownRemembered) _thrown.Clear();

@@ -35,8 +35,7 @@ public enum UnappliedReason
     Halted,
 
     /// <summary>
-    /// Only <c>CanDispatch</c> gives this reason: <c>Dispatch</c> would throw an <see cref="ActionRefusedException"/>, and not log the
-    /// action.
+    /// The action cannot be written: a value is missing, too large or unfit, or its signer has failed. No stored update has this reason.
     /// </summary>
     NotLogged,
 
@@ -74,6 +73,7 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
         UnappliedReason.Verifier => $"The verifier '{DecidedBy}' threw {Detail}",
         UnappliedReason.Repeated => "The update repeats one that takes effect already.",
         UnappliedReason.Guard when DecidedBy is null && Detail is not null => Detail,
+        UnappliedReason.Guard when Details.Invalid is { } invalid => $"The action breaks the rule '{DecidedBy}'. {invalid.Message}",
         UnappliedReason.Guard => $"The guard '{DecidedBy}' refuses the update.",
         UnappliedReason.Exception => $"A reducer or guard of '{Kind}' threw {Detail}",
         UnappliedReason.Halted => $"The history is halted: {Detail}",
@@ -105,6 +105,9 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
     /// <summary>Whether this is a conditional patch in a store without an authority. No state would accept it.</summary>
     internal bool NeedsAuthority => Reason == UnappliedReason.Guard && DecidedBy?.Split('.') is [_, "NeedsAuthority"];
 
+    /// <summary>Whether the cause depends on the state before the update, so that a late update can change it.</summary>
+    internal bool DependsOnState => Reason is UnappliedReason.Guard or UnappliedReason.Exception;
+
     internal bool IsReasonWithheld => GivenReason is { Kind: "" };
 
     /// <summary>Whether another build, or a peer with more room keys or memory, may be able to read the update.</summary>
@@ -121,6 +124,9 @@ public sealed record UnappliedCause(UnappliedReason Reason, string? Kind, string
 
     /// <summary>Whether the update has exhausted or killed this process. The verdict takes this mark over, so users never see it.</summary>
     internal bool IsPoison { get; init; }
+
+    internal static UnappliedCause NotLogged(string kind, string message, Exception? thrown = null, InvalidValue? invalid = null) =>
+        new(UnappliedReason.NotLogged, kind, Detail: message) { Details = new(thrown, invalid) };
 
     internal static UnappliedCause Exhausts(string? kind, Exception failure) => Poison(
         kind, failure.GetBaseException() is InsufficientExecutionStackException ? "it recurses too deeply." : "it needs too much memory.");

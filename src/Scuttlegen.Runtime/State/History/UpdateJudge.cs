@@ -52,7 +52,10 @@ internal sealed class UpdateJudge<TState>
         {
             _context.Reason = null;
             if (_table.FindRefusingGuard(in entry, state, _context) is { } guard)
+            {
+                state = _table.KeepPlaces(state, in entry, _context);
                 return new(UnappliedReason.Guard, _table.NameOf(entry.Kind), guard) { GivenReason = EncodedReason.Of(_context.Reason) };
+            }
         }
         catch (Exception exception) when (_context.MaySkip(in entry, exception))
         {
@@ -76,7 +79,9 @@ internal sealed class UpdateJudge<TState>
             for (var i = 0; i < group.Count; i++)
             {
                 _context.BeginPart(in entry, i, group.Count);
-                if (FoldOne(GroupReplay.PartOf(in entry, group, i), ref current) is { } cause) return cause;
+                if (FoldOne(GroupReplay.PartOf(in entry, group, i), ref current) is not { } cause) continue;
+                if (cause.Reason == UnappliedReason.Guard) state = GroupReplay.KeepPlaces(_table, in entry, state, _context);
+                return cause;
             }
         }
         finally

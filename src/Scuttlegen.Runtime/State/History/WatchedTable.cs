@@ -22,8 +22,6 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override int ApplicationVersion => table.ApplicationVersion;
 
-    public override bool OrdersByClock => table.OrdersByClock;
-
     public override ImmutableArray<string> RetiredKinds => table.RetiredKinds;
 
     public override ImmutableArray<Type> ActionTypes => table.ActionTypes;
@@ -88,6 +86,8 @@ internal sealed class WatchedTable<TState>(ReplayTable<TState> table, OwnRefusal
 
     public override string? FindRefusingGuard(in LogEntry entry, TState state, ReplayContext context) =>
         table.FindRefusingGuard(in entry, state, context);
+
+    public override TState KeepPlaces(TState state, in LogEntry entry, ReplayContext context) => table.KeepPlaces(state, in entry, context);
 
     internal override bool HasGroups
     {

@@ -20,7 +20,7 @@ internal sealed class CopyFetcher<TStore>
 
     // The rooms that the host would not copy on the present connection.
     private readonly ConcurrentDictionary<string, bool> _declined = [];
-    private volatile bool _isEnabled, _isOffered, _isRestored;
+    private volatile bool _isEnabled, _isGreeted, _isRestored;
 
     public CopyFetcher(HostConnection connection, DeviceRooms<TStore> rooms, TimeProvider time, ILogger logger)
     {
@@ -33,7 +33,7 @@ internal sealed class CopyFetcher<TStore>
             if (message.Type is RoomMessageType.Challenge or RoomMessageType.Restored)
                 _isRestored = message.Type == RoomMessageType.Restored;
             if (message.Type is not (RoomMessageType.Challenge or RoomMessageType.Hello)) return;
-            _isOffered = message is { Type: RoomMessageType.Hello, Number: 1 };
+            _isGreeted = message.Type == RoomMessageType.Hello;
             _declined.Clear();
         };
     }
@@ -43,7 +43,7 @@ internal sealed class CopyFetcher<TStore>
 
     /// <summary>A restored host replaces no copy, because it may lack updates of that.</summary>
     public bool CanFetch(DeviceRoom<TStore> room) =>
-        _isEnabled && _isOffered && room.TakesCopy && !_declined.ContainsKey(room.Name) && (!_isRestored || room.Record is null);
+        _isEnabled && _isGreeted && room.TakesCopy && !_declined.ContainsKey(room.Name) && (!_isRestored || room.Record is null);
 
     /// <summary>Call this before the first fetch. Never fails.</summary>
     public async Task CleanUpAsync()
@@ -66,7 +66,7 @@ internal sealed class CopyFetcher<TStore>
         _connection.Heard += Hear;
         try
         {
-            if (_connection.Ticket is not { } ticket || !_isOffered) return;
+            if (_connection.Ticket is not { } ticket || !_isGreeted) return;
             _connection.Send(new RoomMessage(RoomMessageType.Copies, Content: Encoding.ASCII.GetBytes(string.Join(' ', names))), ticket);
             while (missing.Count > 0)
             {

@@ -174,8 +174,7 @@ internal sealed class RoomForgetter<TStore>
     private async Task<bool> DeleteAsync(DeviceRoom<TStore> room, Predicate<SyncStatus>? keeps, RoomMessage? notice, CancellationToken stop)
     {
         var options = _optionsOf(room.Name);
-        var storage = options.StorageFactory(options) as IErasableStorage
-            ?? throw new InvalidOperationException($"To forget a room, its storage must implement {nameof(IErasableStorage)}.");
+        var storage = options.StorageFactory(options);
         var save = Save;
         var isKept = false;
         await room.ForgetAsync(keeps is null && save is null ? null : MayDeleteAsync, DeleteStorageAsync, stop).ConfigureAwait(false);

@@ -13,7 +13,7 @@ internal sealed partial class FixTrial(FixExample example)
     private readonly CodeFixProvider _fix = Application.AllFixes.Single(one => one.GetType().Name == example.Fix);
 
     // For each kind of offer, the results of the fixed example.
-    private readonly Dictionary<string, Results> _fixedResults = [];
+    private readonly Dictionary<string, Results?> _fixedResults = [];
     private string? _verdict;
 
     public List<string> Faults { get; } = [];
@@ -21,6 +21,9 @@ internal sealed partial class FixTrial(FixExample example)
     public int Tried { get; private set; }
 
     public int Declined { get; private set; }
+
+    /// <summary>The number of results that were compared with those of another program.</summary>
+    public int Compared { get; private set; }
 
     /// <param name="rewrites">Their names, for the report.</param>
     /// <param name="program">The variant.</param>
@@ -35,16 +38,16 @@ internal sealed partial class FixTrial(FixExample example)
         if (findings.Count == 0)
             return;
 
-        var unfixed = new Lazy<Task<Results>>(() => RunAsync(program));
-        var seen = new HashSet<string> { text };
+        var unfixed = new Lazy<Task<Results?>>(() => RunAsync(program));
+        var seen = new HashSet<string> { await ReadAllAsync(program) };
         foreach (var offer in await ListOffersAsync(program, findings))
         {
             var result = await program.AfterAsync(offer);
-            if (!seen.Add(await TextOfAsync(result)))
+            if (!seen.Add(await ReadAllAsync(result)))
                 continue;
             var fault = await FindFaultInTextAsync(program, result) ?? FindFaultInFindings(all, await result.FindErrorsAndFindingsAsync());
-            if (fault is null && !example.ChangesResult)
-                fault = Compare(await unfixed.Value, await RunAsync(result));
+            if (fault is null && !example.ChangesResult && await unfixed.Value is { } before)
+                fault = Compare(before, await RunAsync(result));
             else if (fault is null && meansTheSame)
                 fault = CompareWithFixedExample(offer, await RunAsync(result));
             if (fault is not null)
@@ -53,6 +56,13 @@ internal sealed partial class FixTrial(FixExample example)
     }
 
     private static async Task<string> TextOfAsync(Application program) => await program.ReadAsync(FixExample.File);
+
+    // A fix may change only the wire contract.
+    private static async Task<string> ReadAllAsync(Application program) =>
+        await TextOfAsync(program) + string.Concat(await Task.WhenAll(program.AdditionalFiles.Select(ReadAsync)));
+
+    private static async Task<string> ReadAsync(TextDocument file) =>
+        (await file.GetTextAsync(Xunit.TestContext.Current.CancellationToken)).ToString();
 
     private static string VerdictOf(List<Diagnostic> found) =>
         string.Join(' ', found.Select(static one => one.Id).Order(StringComparer.Ordinal));
@@ -73,20 +83,31 @@ internal sealed partial class FixTrial(FixExample example)
             : null;
     }
 
+    // The examples are built with checked arithmetic. So any sum is a finding, once a fix has made its code run on every peer.
     private static string? FindNewError(List<Diagnostic> before, List<Diagnostic> after) => after
-        .Where(static found => found.Severity == DiagnosticSeverity.Error)
+        .Where(static found => found.Severity == DiagnosticSeverity.Error && found.Id != RuleIds.OverflowContext)
         .FirstOrDefault(error => after.Count(same => same.Id == error.Id) > before.Count(same => same.Id == error.Id))?.ToString();
 
-    private static async Task<Results> RunAsync(Application program) =>
-        (await program.FindErrorsAsync()).Count > 0 ? [] : await SampleRun.ResultsOfAsync(await program.LoadAsync());
+    /// <returns><see langword="null"/> if the program does not compile.</returns>
+    private static async Task<Results?> RunAsync(Application program) =>
+        (await program.FindErrorsAsync()).Count > 0 ? null : await SampleRun.ResultsOfAsync(await program.LoadAsync());
 
-    // A fix may remove a method, or give it a parameter that has no sample.
-    private static string? Compare(Results expected, Results actual) => expected
-        .Where(call => call.Value is not null && actual.ContainsKey(call.Key) && actual[call.Key] != call.Value)
-        .Select(call => $"{call.Key} gives {actual[call.Key] ?? "an exception"}, not {call.Value}")
-        .FirstOrDefault();
+    private string? Compare(Results? expected, Results? actual)
+    {
+        if (expected is null || actual is null)
+            return "nothing was compared, because a fixed program does not compile";
 
-    private string? CompareWithFixedExample(CodeAction offer, Results results) =>
+        // A fix may remove a method, or give it a parameter that has no sample.
+        var common = expected.Where(call => call.Value is not null && actual.ContainsKey(call.Key)).ToList();
+        if (common.Count == 0)
+            return "nothing was compared, because no call has a result in both programs";
+        Compared += common.Count;
+        return common.Where(call => actual[call.Key] != call.Value)
+            .Select(call => $"{call.Key} gives {actual[call.Key] ?? "an exception"}, not {call.Value}")
+            .FirstOrDefault();
+    }
+
+    private string? CompareWithFixedExample(CodeAction offer, Results? results) =>
         _fixedResults.TryAdd(offer.EquivalenceKey!, results) ? null : Compare(_fixedResults[offer.EquivalenceKey!], results);
 
     private string? FindFaultInFindings(List<Diagnostic> before, List<Diagnostic> after)

@@ -31,7 +31,7 @@ internal static class RunningExamples
                 s with { M = s.M.Apply(ReplicatedList<string>.Empty.PrepareInsert(0, "a"), c) };
             [Reducer] public static S Off(S s, Act a, ReplayContext c) => s with { M = s.M.Remove(a.Key, c) };
             """,
-            "int Key", "store.Dispatch(new Act(0)); store.Dispatch(new Act(0));"),
+            "int Key", "store.Dispatch(new Act(0));", outOfRange: "new Act(0)"),
         Of(
             nameof(ObservationFix), "SCUT4010",
             """
@@ -45,22 +45,7 @@ internal static class RunningExamples
             [Reducer] public static S On(S s, Put a, ReplayContext c) => new(s.M.Add(1, ORSet<string>.Empty.Add("a", c)));
             [Reducer] public static S Off(S s, Act a) => new(s.M.SetItem(a.Key, s.M[a.Key].Remove("a")));
             """,
-            "int Key", "store.Dispatch(new Act(1)); store.Dispatch(new Act(2));"),
-        Of(
-            nameof(AddRangeFix), "SCUT4015", "S(ORSet<decimal> M);",
-            """
-            [Reducer]
-            public static S On(S s, Act a, ReplayContext c)
-            {
-                var all = s.M;
-                foreach (var cents in a.Cents)
-                {
-                    all = all.Add(cents / 100 * 1m, c);
-                }
-                return new S(all);
-            }
-            """,
-            "ImmutableArray<int> Cents", "store.Dispatch(new Act([5]));"),
+            "int Key", "store.Dispatch(new Act(1));", outOfRange: "new Act(2)"),
         Of(
             nameof(CopyFix), "CS8852",
             """
@@ -88,7 +73,9 @@ internal static class RunningExamples
             "string Text", "store.Dispatch(new Act(\" red\"));"),
     ];
 
-    private static FixExample Of(string fix, string rule, string state, string reducers, string members, string dispatch) => new(
+    // The action that is out of range has a method of its own, because that has a result only in a variant with a guard.
+    private static FixExample Of(
+        string fix, string rule, string state, string reducers, string members, string dispatch, string? outOfRange = null) => new(
         fix,
         rule,
         $$"""
@@ -105,15 +92,21 @@ internal static class RunningExamples
 
         public static class Run
         {
-            public static async Task<string> Go()
+        {{Method("Go", reducers, dispatch)}}
+        {{(outOfRange is null ? "" : Method("GoOn", reducers, $"{dispatch} {Attempt(outOfRange)}"))}}
+        }
+        """);
+
+    private static string Attempt(string action) =>
+        $"try {{ store.Dispatch({action}); }} catch (ActionRefusedException refused) when (refused.InnerException is null) {{ }}";
+
+    private static string Method(string name, string reducers, string dispatch) => $$"""
+            public static async Task<string> {{name}}()
             {
                 await using var store = await TheStore.OpenAsync();
                 {{(reducers.Contains("Put a", StringComparison.Ordinal) ? "store.Dispatch(new Put());" : "")}}
                 {{dispatch}}
-                if (store.History.Unapplied().Any(one => one.Cause.Reason == UnappliedReason.Exception))
-                    throw new InvalidOperationException("A reducer threw.");
                 return string.Join('|', store.State.M);
             }
-        }
-        """);
+        """;
 }

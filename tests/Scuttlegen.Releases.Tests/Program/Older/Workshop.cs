@@ -26,5 +26,5 @@ public static class WorkshopRules
         state with { Titles = state.Titles.SetItem(context.NewGuid(), action.Title) };
 }
 
-[GossipStore(typeof(Workshop), Name = "workshop", StateVersion = 1)]
+[GossipStore(typeof(Workshop), Name = "workshop", StateVersion = 1, OrdersByClock = false)]
 public sealed partial class WorkshopStore;

@@ -21,7 +21,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
     private readonly List<Task> _sessions = [], _guestChecks = [];
     private readonly List<int> _halfRead = [];
     private SimulatedDevice<OtherDeskStore>? _other;
-    private bool _hasHorizon;
+    private bool _hasHorizon, _isRestored, _hasRivalErasure;
     private HostDisk _disk = disk;
     private HostDisk? _backup;
     private SimulatedHost? _host;
@@ -72,7 +72,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
             (3, "a deployment",
                 () => DeployAsync(world.Any([Build.WithHandlers, _mayUseRelease ? Build.LastRelease : Build.WithoutHandlers]))),
             (3, "a backup is taken or restored", BackUpOrRestoreAsync),
-            (1, "an erasure", () => world.Unawaited(_rooms.CutAsync(Room, new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }))),
+            (1, "an erasure", EraseAsync),
         ];
         if (isOdd)
         {
@@ -152,7 +152,10 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         Assert.True(_mayUseRelease || !isMissed, "A build without the handler has accepted an update.");
         string[] undecided = ["has no decision for", "lacks the decisions on", DecisionReport.Doubt];
         ExpectReport(isMissed, "a missed decision", undecided);
-        ExpectReport(sold.Except(desk.Orders).Any(), "an order that the room lacks", "the restored room lacks", DecisionReport.Deleted);
+
+        // If a lost cut replaces an erased one, neither the log nor the database has the update any more.
+        string[] lacking = ["the restored room lacks", DecisionReport.Deleted, .. _hasRivalErasure ? [DecisionReport.Doubt] : (string[])[]];
+        ExpectReport(sold.Except(desk.Orders).Any(), "an order that the room lacks", lacking);
         var isUnanswered = desk.Orders.Intersect(sold).Except(desk.Sales.Select(static sale => sale.Order)).Any();
         ExpectReport(isUnanswered, "a lost answer", ["answer to it was erased", DecisionReport.Deleted, .. undecided]);
 
@@ -168,6 +171,12 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
             world.See(what);
             Assert.True(texts.Any(text => reports.Contains(text, StringComparison.Ordinal)), $"Nothing reports {what}: {reports}");
         }
+    }
+
+    private Task EraseAsync()
+    {
+        _hasRivalErasure |= _isRestored;
+        return world.Unawaited(_rooms.CutAsync(Room, new() { OlderThan = TimeSpan.Zero, Remember = TimeSpan.Zero }));
     }
 
     private async Task OrderAsync()
@@ -265,6 +274,7 @@ internal sealed class OnceScenario(World world, SimulatedProcess clock, HostDisk
         }
 
         world.See("a restore beside the database");
+        _isRestored = true;
         await DeployAsync(Build.WithHandlers, _backup);
         _backup = null;
         await clock.WaitAsync(world.UpTo(4));

@@ -88,10 +88,10 @@ internal static class Checks
         await second.OpenAsync(StoreId.Create("Check", ""));
         await third.OpenAsync(StoreId.Create("Check", "other room"));
         var found = await ListAsync(first);
-        await ((IKeyValueStorage)first).WriteValueAsync($"{found}x", new byte[1]);
+        await first.WriteValueAsync($"{found}x", new byte[1]);
         return $"[{found}] [{await ListAsync(second)}] [{await ListAsync(third)}]";
 
-        static async Task<string> ListAsync(IFeedStorage storage) => string.Join(',', await ((IKeyValueStorage)storage).ListKeysAsync(""));
+        static async Task<string> ListAsync(IFeedStorage storage) => string.Join(',', await storage.ListKeysAsync(""));
     }
 
     private static IFeedStorage CreateShared(string name)
@@ -108,13 +108,13 @@ internal static class Checks
         var author = await fresh.OpenAsync(store);
         await stale.OpenAsync(store);
         await fresh.AppendAsync([Batch(1), Batch(2), Batch(3), Batch(4)]);
-        await ((ICutStorage)fresh).WriteCutAsync(Cut(2), new Dictionary<Source, ulong> { [author] = 2 });
-        await ((ICutStorage)fresh).WriteCutAsync(Cut(3), new Dictionary<Source, ulong>());
+        await fresh.WriteCutAsync(Cut(2), new Dictionary<Source, ulong> { [author] = 2 });
+        await fresh.WriteCutAsync(Cut(3), new Dictionary<Source, ulong>());
         await stale.AppendAsync([Batch(1), Batch(2), Batch(3), Batch(4), Batch(5)]);
-        await ((ICutStorage)stale).WriteCutAsync(Cut(1), new Dictionary<Source, ulong>());
+        await stale.WriteCutAsync(Cut(1), new Dictionary<Source, ulong>());
         await ((ISavedStates)stale).WriteStateAsync(new byte[9]);
         await next.OpenAsync(store);
-        var cuts = (ICutStorage)next;
+        var cuts = next;
         return $"all {await ListAsync(next.ReadAsync())}, tail {await ListAsync(cuts.ReadAfterCutAsync())}, "
             + $"cut {(await cuts.ReadCutAsync())!.Covered[0].Sequence}, state {(await ((ISavedStates)next).ReadStateAsync()).Length}";
 

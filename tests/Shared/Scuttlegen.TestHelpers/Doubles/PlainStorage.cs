@@ -1,15 +1,18 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 
 namespace Scuttlegen.Tests;
 
 /// <summary>
-/// A storage as an application may write one for the first release: it implements <see cref="IFeedStorage"/> and nothing else. Tests can
+/// A storage as an application may write one: it implements <see cref="IFeedStorage"/> and nothing else. Tests can
 /// put it back to an earlier state.
 /// </summary>
 public class PlainStorage : IFeedStorage
 {
     private readonly Dictionary<Source, StoredProof> _proofs = [];
     private readonly List<StoredBatch> _batches = [];
+    private readonly ConcurrentDictionary<string, byte[]> _values = [];
+    private StoredCut? _cut;
 
     /// <summary>The recorded source under which the peer writes.</summary>
     public Source? Self { get; private set; }
@@ -56,6 +59,37 @@ public class PlainStorage : IFeedStorage
         _batches.AddRange(batches);
         return ValueTask.CompletedTask;
     }
+
+    public ValueTask<StoredCut?> ReadCutAsync(CancellationToken cancellationToken = default) => new(_cut);
+
+    public ValueTask WriteCutAsync(
+        StoredCut cut, IReadOnlyDictionary<Source, ulong> forgotten, CancellationToken cancellationToken = default)
+    {
+        _cut = cut;
+        _batches.RemoveAll(batch => batch.ReadLastSequence() <= forgotten.GetValueOrDefault(batch.Source));
+        return ValueTask.CompletedTask;
+    }
+
+    public ValueTask<byte[]?> ReadValueAsync(string key, CancellationToken cancellationToken = default) =>
+        new(_values.GetValueOrDefault(key)?.ToArray());
+
+    public ValueTask<IReadOnlyList<string>> ListKeysAsync(string prefix, CancellationToken cancellationToken = default) =>
+        new([.. _values.Keys.Where(key => key.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal)]);
+
+    public ValueTask WriteValueAsync(string key, ReadOnlyMemory<byte> value, CancellationToken cancellationToken = default)
+    {
+        _values[key] = value.ToArray();
+        return ValueTask.CompletedTask;
+    }
+
+    public ValueTask DeleteValueAsync(string key, CancellationToken cancellationToken = default)
+    {
+        _values.TryRemove(key, out _);
+        return ValueTask.CompletedTask;
+    }
+
+    public ValueTask DeleteAsync(CancellationToken cancellationToken = default) =>
+        throw new NotSupportedException("No room is forgotten on this storage.");
 
     public ValueTask DisposeAsync()
     {

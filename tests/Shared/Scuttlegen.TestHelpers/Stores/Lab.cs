@@ -157,7 +157,7 @@ internal sealed class Lab(int seed, bool isSigned = false)
 
     private ulong NextIncarnation() => (ulong)_random.NextInt64();
 
-    private sealed class HashingSigner(PeerId peer) : ISigner, Encryption.IAsyncHasher
+    private sealed class HashingSigner(PeerId peer) : ISigner
     {
         private readonly TestSigner _inner = new(peer);
 
@@ -172,7 +172,7 @@ internal sealed class Lab(int seed, bool isSigned = false)
 
         public void Dispose() => _inner.Dispose();
 
-        public Task<byte[]> Sha256Async(byte[] bytes) => Task.FromResult(System.Security.Cryptography.SHA256.HashData(bytes));
+        public Func<byte[], Task<byte[]>> Sha256 => static bytes => Task.FromResult(System.Security.Cryptography.SHA256.HashData(bytes));
     }
 
     internal sealed class Disk(Source self)

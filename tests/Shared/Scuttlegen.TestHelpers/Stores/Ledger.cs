@@ -243,7 +243,13 @@ internal sealed class LedgerStore : Store<Ledger>
 
     public static async ValueTask<LedgerStore> OpenAsync(
         Func<StoreOptions, StoreOptions>? configure = null, ReplayTable<Ledger>? table = null) =>
-        new(await OpenStore<Ledger>.OpenAsync(table ?? new LedgerTable(), configure, TestContext.Current.CancellationToken));
+        new(await OpenStore<Ledger>.OpenAsync(table ?? new LedgerTable(), Excuse(configure), TestContext.Current.CancellationToken));
+
+    // Its tests are about storages and transports, one at a time. RequiredChoicesTests checks what a store refuses.
+    private static Func<StoreOptions, StoreOptions> Excuse(Func<StoreOptions, StoreOptions>? configure) =>
+        options => (configure is null ? options : configure(options)) is { } chosen
+            ? chosen with { NeedsNoOwner = true, NeedsNoStorage = true }
+            : null!;
 
     public Stamp Dispatch(Added action) => DispatchCore(LedgerTable.AddedKind, action);
 

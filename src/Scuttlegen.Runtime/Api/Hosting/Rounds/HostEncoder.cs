@@ -9,10 +9,12 @@ namespace Scuttlegen.Hosting;
 internal readonly record struct EncodedAction(string Kind, byte[] Payload);
 
 /// <summary>Encodes the updates that a host makes in its own rounds. Only one thread may use it at a time.</summary>
-internal sealed class HostEncoder<TState>(ReplayTable<TState> table)
+/// <param name="table">The store's codecs.</param>
+/// <param name="areValuesNew">Whether the application has just made the values. Stored rows and schedules are taken as they are.</param>
+internal sealed class HostEncoder<TState>(ReplayTable<TState> table, bool areValuesNew = false)
 {
     private readonly ActionKinds<TState> _kinds = new(table);
-    private readonly ActionEncoder<TState> _encoder = new(table);
+    private readonly ActionEncoder<TState> _encoder = new(table) { RefusesHarmfulValues = areValuesNew };
     private readonly HashSet<Type> _forOwners = [];
 
     /// <summary>Encodes actions that only the host may dispatch, as one update.</summary>

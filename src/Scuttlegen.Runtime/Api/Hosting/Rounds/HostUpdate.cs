@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Scuttlegen.Attachments;
 using Scuttlegen.Runtime;
 using Scuttlegen.Sync;
 
@@ -27,6 +28,13 @@ internal sealed class HostUpdate(PendingUpdate pending)
     {
         var entry = pending.Entry;
         return new(stamp, entry.Sequence, DateTimeOffset.FromUnixTimeMilliseconds(entry.WallClock), Kind, ActionCopy.Of(table, in entry));
+    }
+
+    public HashSet<Attachment> FindFiles()
+    {
+        var found = new HashSet<Attachment>();
+        Attachment.FindAll(pending.Payload, found);
+        return found;
     }
 
     public HostUpdate WithKey(string key) => new(pending) { Key = key };

@@ -82,10 +82,11 @@ public sealed record RowPatched<TKey, TRow>(TKey Key, Patch<TRow> Patch) : IGoss
         CborCodec.Write(ref writer, action.Patch);
         if (action.Expected is not { } expected) return;
 
-        // An expected value is not written to the row, so a default array in it is no mistake.
-        var defaultArray = writer.Check?.DefaultArray;
+        // An expected value is not written to the row, so a default array or a local time in it is no mistake.
+        var (defaultArray, localTime) = (writer.Check?.DefaultArray, writer.Check?.LocalTime);
         CborCodec.Write(ref writer, expected);
         writer.Check?.DefaultArray = defaultArray;
+        writer.Check?.LocalTime = localTime;
     }
 
     static RowPatched<TKey, TRow> IGossipAction<RowPatched<TKey, TRow>>.Read(ref CborReader reader)

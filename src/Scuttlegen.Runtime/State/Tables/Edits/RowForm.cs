@@ -65,23 +65,28 @@ public abstract class RowForm<TKey, TRow>(TRow row) : INotifyPropertyChanged, IR
         return hasKey;
     }
 
-    internal void Save(Action dispatch)
+    /// <returns>What <paramref name="dispatch"/> returns if the changes are refused; otherwise <see langword="null"/>.</returns>
+    internal TRefusal? Save<TRefusal>(Func<TRefusal?> dispatch)
+        where TRefusal : class
     {
         var followed = _original;
-        dispatch();
+        if (dispatch() is { } refusal) return refusal;
 
         // A subscriber may have passed the resulting row to Follow already.
         Show(ReferenceEquals(followed, _original) ? _shown : _original, Patch<TRow>.Empty);
+        return null;
     }
 
     /// <summary>The user may go on typing during the wait. Those changes stay in the form.</summary>
-    internal async Task SaveAsync(Func<Task> dispatch)
+    internal async Task<TRefusal?> SaveAsync<TRefusal>(Func<Task<TRefusal?>> dispatch)
+        where TRefusal : class
     {
         var (followed, saved) = (_original, _changes);
-        await dispatch().ConfigureAwait(continueOnCapturedContext: true);
-        if (!TRow.Schema.Members[0].IsSameIn(followed, _original)) return;
+        if (await dispatch().ConfigureAwait(continueOnCapturedContext: true) is { } refusal) return refusal;
+        if (!TRow.Schema.Members[0].IsSameIn(followed, _original)) return null;
         _seen = _seen.UpdateFrom(saved);
         Show(ReferenceEquals(followed, _original) ? saved.ApplyTo(followed) : _original, _changes.Except(saved));
+        return null;
     }
 
     /// <summary>Sets a member. For generated code.</summary>

@@ -54,7 +54,5 @@ public static class ShoppingRules
     typeof(ShoppingList),
     Name = "shopping",          // other peers and the log know the store by this name, so never change it
     Version = 1,                // raise it when a new reducer or guard must apply only to new updates
-    StateVersion = 1,           // lets the owner compact and erase; raise it when you change or remove a member of the state
-    OrdersByClock = true,       // the later of two offline edits wins; it cannot be switched off once updates were written
-    GenericDispatch = true)]    // generates a few Dispatch methods for all actions, so that a store with many builds faster
+    StateVersion = 1)]          // lets the owner compact and erase; raise it when you change or remove a member of the state
 public sealed partial class ShoppingStore;

@@ -3,7 +3,7 @@ using Shopping;
 
 // The first peer creates the list, and owns it:   dotnet run -- alice --new
 // The others connect to it:                       dotnet run -- bob 127.0.0.1:7400
-// Or all meet at a NATS server:                   dotnet run -- bob nats://127.0.0.1:4222
+// Or all meet at a NATS server with JetStream:    dotnet run -- bob nats://127.0.0.1:4222
 // Peers in other folders or on other machines need a copy of this file. It is not secret.
 const string Invitation = "data/invitation.txt";
 
@@ -34,7 +34,7 @@ while (Console.ReadLine() is { Length: > 0 } line)
     if (line == "!") await EraseAsync();
     else if (line[0] == '-') await store.DispatchAsync(new ItemBought(line[1..].Trim()));
     else if (line[0] == '+') await store.DispatchAsync(new ItemIncreased(line[1..].Trim()));
-    else await store.DispatchAsync(new ItemAdded(line.Trim()));
+    else if (await store.TryDispatchAsync(new ItemAdded(line.Trim())) is { } refusal) Console.WriteLine(refusal);
 }
 
 return 0;
@@ -42,7 +42,7 @@ return 0;
 StoreOptions Connect(StoreOptions options) => others switch
 {
     [] => options.UseTcp(listen: "127.0.0.1:7400"),
-    [var address, ..] when address.StartsWith("nats://", StringComparison.Ordinal) => options.UseNats(address),
+    [var address, ..] when address.StartsWith("nats://", StringComparison.Ordinal) => options.UseNats(address, archive: new()),
     [var address, ..] => options.UseTcp(dial: [address]),
 };
 

@@ -41,6 +41,5 @@ public static class ShoppingRules
 /// <c>dotnet build -t:ShipWireContract</c> in this project: later builds then report changes that would break stored data.
 /// </remarks>
 [GossipStore(
-    typeof(ShoppingList), Name = "shopping", Version = 1, StateVersion = 1, HasAuthority = true, RequireRights = true,
-    GenericDispatch = true)]
+    typeof(ShoppingList), Name = "shopping", Version = 1, StateVersion = 1, HasAuthority = true, RequireRights = true)]
 public sealed partial class ShoppingStore;

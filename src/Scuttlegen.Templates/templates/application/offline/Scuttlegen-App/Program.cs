@@ -12,7 +12,7 @@ builder.Services.AddDataProtection().PersistKeysToFileSystem(data.CreateSubdirec
 builder.Services.AddSingleton<Mailer>();
 builder.Services.AddRooms<ShoppingStore, ShoppingList>(ShoppingStore.OpenAsync, o => o.UseEd25519($"{data.FullName}/server.key"))
     .UseSqliteFolder($"{data.FullName}/lists")
-    .UsePreset05()                                                   // checkpoints, and at most 16 MiB for a list
+    .Configure(o => o with { Checkpoints = true })                   // devices start from a recent snapshot
 
     // Here everybody who is signed in may write in every room. Return null to keep a user out.
     .Authorize((user, room, services) => Task.FromResult<RoomAccess?>(new(AccessRole.Writer, user.Identity?.Name ?? "")))

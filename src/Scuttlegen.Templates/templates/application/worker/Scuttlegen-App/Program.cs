@@ -20,9 +20,6 @@ builder.Services.AddShoppingStore((_, o) =>
         Backups = settings.ReadBackups(),
         Gossip = settings.ReadGossip(o.Gossip),
         Build = new ApplicationBuild("shopping", typeof(Program).Assembly.GetName().Version?.ToString(3)),
-
-        // An update is pending until the archive has it, even if a peer nearby has it.
-        SyncRequiresArchive = true,
     };
     o = o
         .UseSqlite($"{data}/log/site.db")       // keeps the log in a file
@@ -47,11 +44,7 @@ builder.Services.AddHealthChecks()
     .AddStoreCheck<ShoppingStore>("synced", options: readiness with { SyncTimeout = settings.SyncTimeout });
 builder.Services.AddScuttlegenInstrumentation();
 builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter("System.Runtime").AddPrometheusExporter());
-builder.Services.ConfigureHttpJsonOptions(json =>
-{
-    json.SerializerOptions.TypeInfoResolver = ApiJson.Default;
-    json.SerializerOptions.Converters.Add(new CrdtValueJsonConverter());    // a CRDT's bytes would reveal removed data
-});
+builder.Services.ConfigureHttpJsonOptions(json => json.SerializerOptions.TypeInfoResolver = ApiJson.Default);
 
 var app = builder.Build();
 app.Logger.LogInformation("The log and the signing key are in {Data}.", data);
