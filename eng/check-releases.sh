@@ -53,6 +53,9 @@ fi
 export NUGET_PACKAGES="${cache:-$work/packages}" ScuttlegenVersion="$version"
 echo "<configuration><packageSources><add key=\"checkout\" value=\"$feed\" /></packageSources></configuration>" >"$work/nuget.config"
 
+# The SDK's linters and compression take time, and say nothing about these packages.
+export EnableNETAnalyzers=false DisableBuildCompression=true
+
 # Tests skip themselves if they find no browser. So each folder of the PATH that has one is replaced by links to its other programs.
 IFS=: read -ra folders <<<"$PATH"
 path=""
@@ -104,30 +107,36 @@ extract() {
   find "$folder" -name '*.cs' -exec perl -0pi -e 's#,((?: *//.*)?\s*)GenericDispatch = true#$1#g' {} +
 }
 
+# Lists the projects of a folder that match these tests of "find". A project outside of the solution would be built in Debug.
+write_solution() (
+  cd "$1"
+  shift
+  echo "<Solution>$(find . -name '*.csproj' \( "$@" \) -exec printf '<Project Path="%s" />' {} +)</Solution>" >All.slnx
+)
+
 # Creates an application of each kind, as a user of that release did. Only the version of its packages and that step differ.
 check_templates() {
-  local source="$work/templates" definition kind kinds
+  local source="$work/templates" folder="$work/$release" definition kind kinds
   extract "$source" src/Scuttlegen.Templates
   definition="$source/src/Scuttlegen.Templates/templates/application/.template.config/template.json"
   sed -i.released "s/PACKAGE_VERSION/$version/" "$definition"
   kinds="$(grep -o '"choice": *"[^"]*"' "$definition" | cut -d '"' -f 4)"
   dotnet new install "$source/src/Scuttlegen.Templates/templates" --debug:custom-hive "$source/hive" >/dev/null
   for kind in $kinds; do
-    dotnet new scuttlegen --kind "$kind" --output "$work/$release/my-$kind" --debug:custom-hive "$source/hive" >/dev/null
-    check "The template $kind of $release" "$work/$release/my-$kind"
+    dotnet new scuttlegen --kind "$kind" --output "$folder/my-$kind" --debug:custom-hive "$source/hive" >/dev/null
   done
+  cp "$folder/my-$kind/global.json" "$folder"
+  write_solution "$folder" -path './my-*'
+  check "The solution of the templates ${kinds//$'\n'/, } of $release" "$folder"
 }
 
 check_samples() {
-  local folder="$work/samples" projects
+  local folder="$work/samples"
   extract "$folder" samples tests/Shared {,tests/}Directory.Build.props Directory.Packages.props
   # The release's own file asks for the SDK of its time.
   cp "$root/global.json" "$folder"
   cp "$root/eng/ReleasedSamples.targets" "$folder/Directory.Build.targets"
-  # A project outside of the solution would be built in Debug.
-  projects="$(cd "$folder" && find . -name '*.csproj' \( -path './samples/*' -o -name '*.TestHelpers.csproj' \))"
-  # shellcheck disable=SC2086
-  echo "<Solution>$(printf '<Project Path="%s" />' $projects)</Solution>" >"$folder/Samples.slnx"
+  write_solution "$folder" -path './samples/*' -o -name '*.TestHelpers.csproj'
   check "The sample solution of $release" "$folder"
 }
 

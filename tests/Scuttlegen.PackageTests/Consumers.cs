@@ -134,6 +134,7 @@ public sealed class Consumers(Packages packages) : IAsyncLifetime
     {
         ["ScuttlegenVersion"] = _version,
         ["NUGET_PACKAGES"] = packages.Cache,
+        ["NUGET_FALLBACK_PACKAGES"] = Packages.Fallback,
     };
 
     private static void Copy(DirectoryInfo from, DirectoryInfo to)

@@ -20,6 +20,10 @@ public sealed class Packages : IAsyncLifetime
     /// <summary>NuGet's cache for all builds of the tests. It begins empty, because the machine's may hold stale packages.</summary>
     public string Cache => Path.Combine(_folder.FullName, "cache");
 
+    /// <summary>The machine's cache, unless it holds packages of Scuttlegen. It saves unpacking the others again.</summary>
+    public static string Fallback { get; } =
+        Directory.GetDirectories(Metadatum("MachineCache"), "scuttlegen*") is [] ? Metadatum("MachineCache") : "";
+
     public async ValueTask InitializeAsync()
     {
         var filter = Path.Combine(Metadatum("RepositoryRoot"), "src", "Packages.slnf");

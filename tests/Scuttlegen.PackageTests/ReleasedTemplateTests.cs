@@ -14,8 +14,9 @@ public sealed class ReleasedTemplateTests(Packages packages)
         QuickRun.LeaveOut("need npm");
         var release = File.ReadLines(Path.Combine(Scripts, "releases.txt")).Last().Split(' ')[0];
         string[] arguments = ["check-releases.sh", "--templates", "--packages", packages.Feed, "--cache", packages.Cache];
-        var check = await Dotnet.RunAsync("bash", Scripts, new Dictionary<string, string>(), arguments);
+        var variables = new Dictionary<string, string> { ["NUGET_FALLBACK_PACKAGES"] = Packages.Fallback };
+        var check = await Dotnet.RunAsync("bash", Scripts, variables, arguments);
         Assert.True(check.ExitCode == 0, check.Output);
-        Assert.Contains($"The template offline of {release} works", check.Output, StringComparison.Ordinal);
+        Assert.Contains($"offline of {release} works", check.Output, StringComparison.Ordinal);
     }
 }
