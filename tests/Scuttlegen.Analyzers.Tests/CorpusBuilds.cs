@@ -21,7 +21,7 @@ public sealed class CorpusBuilds
             .GroupBy(static file => Corpus.IsStrict(Corpus.Read(file))).SelectMany(CorpusGroups.Of),
     ];
 
-    public static TheoryData<int> GroupNumbers => [.. Enumerable.Range(0, Groups.Count)];
+    public static TheoryData<int> GroupNumbers => [.. QuickRun.Sample(Enumerable.Range(0, Groups.Count))];
 
     [Theory, Slow]
     [MemberData(nameof(GroupNumbers))]

@@ -18,8 +18,7 @@ public sealed class FuzzTests
 
     private static readonly IReadOnlyList<string[]> Groups = CorpusGroups.Of(Corpus.AllFiles);
 
-    public static TheoryData<int> GroupNumbers =>
-        [.. Enumerable.Range(0, Groups.Count).Where(static group => QuickRun.IsLong || group % 3 == 0)];
+    public static TheoryData<int> GroupNumbers => [.. QuickRun.Sample(Enumerable.Range(0, Groups.Count))];
 
     [Theory, Slow]
     [MemberData(nameof(GroupNumbers))]

@@ -18,13 +18,13 @@ public sealed class ScaleTests(ITestOutputHelper output)
 
     public static TheoryData<string> Projects =>
     [
-        .. new[] { "src", "samples", "benchmarks" }
+        .. QuickRun.Sample(new[] { "src", "samples", "benchmarks" }
             .SelectMany(folder => Directory.GetDirectories(Path.Combine(Root, folder)).Select(project => $"{folder}/{Path.GetFileName(project)}"))
             // Each build with CI=true analyses the merges of the CRDTs.
             .Where(project => project != "src/Scuttlegen.Crdt" && SourcesOf(project).Any())
             // It also analyses the runtime, the samples and the benchmarks, if not with every hint.
             .Where(project => QuickRun.IsLong || project.Split('/') is ["src", not "Scuttlegen.Runtime"])
-            .Order(StringComparer.Ordinal),
+            .Order(StringComparer.Ordinal)),
     ];
 
     [Theory, Slow]
@@ -66,7 +66,7 @@ public sealed class ScaleTests(ITestOutputHelper output)
             },
             concurrentAnalysis: true,
             logAnalyzerExecutionTime: false);
-        var found = await compilation.WithAnalyzers(Analysis.Analyzers, options)
+        var found = await compilation.WithOptions(compilation.Options.WithConcurrentBuild(true)).WithAnalyzers(Analysis.Analyzers, options)
             .GetAllDiagnosticsAsync(TestContext.Current.CancellationToken);
         Assert.Empty(thrown);
         Assert.DoesNotContain(found, diagnostic => diagnostic.Id == "AD0001");

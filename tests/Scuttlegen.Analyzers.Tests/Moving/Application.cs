@@ -28,6 +28,7 @@ internal sealed partial class Application
     public Application(IEnumerable<(string Name, string Text)> files, params MetadataReference[] references)
     {
         var options = new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable)
+            .WithConcurrentBuild(false)
             // As in the SDK: Fluxor is built for an earlier framework.
             .WithSpecificDiagnosticOptions([new("CS1701", ReportDiagnostic.Suppress)]);
         var project = ProjectInfo.Create(
@@ -87,8 +88,7 @@ internal sealed partial class Application
     public async Task<ImmutableArray<Diagnostic>> FindAsync()
     {
         var compilation = (await Project.GetCompilationAsync(Cancel))!;
-        var found = await compilation.WithAnalyzers(Analyzers).GetAnalyzerDiagnosticsAsync(Cancel);
-        var all = compilation.GetDiagnostics(Cancel).Concat(found);
+        var all = await compilation.WithAnalyzers(Analyzers).GetAllDiagnosticsAsync(Cancel);
         return [.. all.Where(diagnostic => diagnostic.Severity > DiagnosticSeverity.Hidden && !diagnostic.IsSuppressed)];
     }
 

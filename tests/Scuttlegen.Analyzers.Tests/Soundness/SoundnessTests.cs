@@ -49,7 +49,8 @@ public sealed class SoundnessTests(ITestOutputHelper output)
     public async Task Pure_programs_come_out_the_same_everywhere()
     {
         // A state whose constructor reads the clock is pure to copy, but not to make.
-        var results = await RunAsync(Corpus.Pure.Select(row => row.Data).Where(file => file != "Pure/CopySkipsInitializers.cs"), _ => true);
+        var files = Corpus.Pure.Select(row => row.Data).Where(file => file != "Pure/CopySkipsInitializers.cs");
+        var results = await RunAsync(QuickRun.Sample(files).Union(WithStatesThatNoReducerMakes), _ => true);
         var ran = results.Where(pair => !pair.Value[0].Contains("skipped", StringComparison.Ordinal) && pair.Value[0].Length > 0).ToList();
         foreach (var (file, printed) in results.Except(ran))
             output.WriteLine($"not run: {file} {Short(printed[0])}");

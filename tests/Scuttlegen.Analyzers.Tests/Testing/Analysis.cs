@@ -61,8 +61,8 @@ internal static class Analysis
         return compilation;
     }
 
-    private static CompilationWithAnalyzers With(CSharpCompilation compilation, AnalyzerOptions? options, ImmutableArray<DiagnosticAnalyzer> analyzers) => compilation.WithAnalyzers(
-        analyzers, new CompilationWithAnalyzersOptions(options ?? new AnalyzerOptions([]), onAnalyzerException: null, concurrentAnalysis: true, logAnalyzerExecutionTime: false));
+    private static CompilationWithAnalyzers With(CSharpCompilation compilation, AnalyzerOptions? options, ImmutableArray<DiagnosticAnalyzer> analyzers) =>
+        compilation.WithAnalyzers(analyzers, options);
 
     private static ImmutableArray<Diagnostic> InOrder(IEnumerable<Diagnostic> found) =>
         [.. found

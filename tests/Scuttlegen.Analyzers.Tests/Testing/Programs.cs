@@ -37,13 +37,14 @@ internal static class Programs
     public static ImmutableDictionary<string, ReportDiagnostic> SdkSeverities { get; } =
         ImmutableDictionary<string, ReportDiagnostic>.Empty.Add("CS1701", ReportDiagnostic.Suppress);
 
-    // Compilations made from this one share its references, which are slow to bind.
+    // Compilations made from this one share its references, which are slow to bind. The programs are too small to gain from threads.
     private static CSharpCompilation Basis { get; } = CSharpCompilation.Create(
         "Consumer",
         [CSharpSyntaxTree.ParseText(Prelude, ParseOptions, PreludePath)],
         References,
         // A hint at what could be declared stands beside much of what is honest.
         new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable, allowUnsafe: true)
+            .WithConcurrentBuild(false)
             .WithSpecificDiagnosticOptions(SdkSeverities.Add(RuleIds.CommutesCouldBeDeclared, ReportDiagnostic.Suppress)));
 
     public static CSharpCompilation Compile(params (string Path, string Source)[] files) =>

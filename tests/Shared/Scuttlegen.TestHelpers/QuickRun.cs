@@ -16,4 +16,7 @@ internal static class QuickRun
 
     /// <summary>A number of seeds or random inputs for a long run. The suite takes a third, and a quick run a tenth, rounded up.</summary>
     public static int Shorten(int count) => IsLong ? count : IsOn ? (count + 9) / 10 : (count + 2) / 3;
+
+    /// <summary>The inputs of a sweep. The suite takes every third one, and a long run takes all.</summary>
+    public static IEnumerable<T> Sample<T>(IEnumerable<T> inputs) => inputs.Where(static (_, index) => IsLong || index % 3 == 0);
 }

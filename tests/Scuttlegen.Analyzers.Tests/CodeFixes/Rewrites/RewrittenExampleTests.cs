@@ -46,9 +46,9 @@ public sealed class RewrittenExampleTests
         var isWhole = asked || QuickRun.IsLong;
 
         // In the suite, the examples share the single rewrites and the two rounds among them.
-        foreach (var rewrite in Spellings.All.Concat(Additions.All).Where((_, i) => asked || (runs && (isWhole || (row + i) % 4 == 0))))
+        foreach (var rewrite in Spellings.All.Concat(Additions.All).Where((_, i) => asked || (runs && (isWhole || (row + i) % 8 == 0))))
             yield return ([rewrite], null);
-        foreach (var round in isWhole ? Enumerable.Range(0, asked ? count : 2) : [row % 2])
+        foreach (var round in Enumerable.Range(0, asked ? count : 2).Where(round => isWhole || row % 4 == round))
         {
             var random = new Random((row * 1000) + round);
             var additions = random.GetItems(Additions.All, round % 2);
