@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
 using static Scuttlegen.Rooms.Tests.Company;
 
 namespace Scuttlegen.Rooms.Tests;
@@ -69,9 +70,48 @@ public sealed class StoppingTests
         Assert.Empty(JournalsOf(company));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_host_that_stops_waits_a_while_for_a_cancelled_call(bool hangs)
+    {
+        var (called, call, watchdog) = (new TaskCompletionSource(), new TaskCompletionSource(), new Watchdog());
+        await using var company = new Company();
+        company.Configure = (rooms, _) => rooms.OnConfirmed<Found>("mail", _ =>
+        {
+            called.SetResult();
+            return call.Task;
+        });
+        await company.StartAsync("site");
+        Assert.Null(await company.Host.DispatchAsync("site", new Found("a crack"), Soon));
+        await called.Task.WaitAsync(Soon);
+        company.Host.Parts.Settings.Watchdog = watchdog;
+
+        var stopping = company.Services.GetRequiredService<IHost>().StopAsync(Soon);
+        await Task.WhenAny(stopping, watchdog.Started.Task);
+        Assert.False(stopping.IsCompleted);
+
+        if (hangs) watchdog.Advance(TimeSpan.FromSeconds(10));
+        else call.SetResult();
+        await stopping;
+        call.TrySetResult();
+    }
+
     /// <summary>SQLite deletes the journal of a file when it closes the file.</summary>
     private static IEnumerable<string?> JournalsOf(Company company) =>
         Directory.GetFiles(company.Folder, "*-wal", SearchOption.AllDirectories).Select(Path.GetFileName);
+
+    private sealed class Watchdog : FakeTimeProvider
+    {
+        public TaskCompletionSource Started { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = base.CreateTimer(callback, state, dueTime, period);
+            Started.TrySetResult();
+            return timer;
+        }
+    }
 
     private sealed class Reports(Action reported) : IProgress<double>
     {

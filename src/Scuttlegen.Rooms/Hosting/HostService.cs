@@ -33,11 +33,12 @@ internal sealed class HostService<TState> : BackgroundService, IHostedLifecycleS
     /// Closes the files once all services have stopped. Disposal would be too late: <c>app.Run()</c> disposes the services on its own
     /// thread, and a second caller, such as <c>WebApplicationFactory</c>, does not wait for that.
     /// </summary>
-    public Task StoppedAsync(CancellationToken cancellationToken)
+    public async Task StoppedAsync(CancellationToken cancellationToken)
     {
         // After a timeout, rooms may still be closing. The open file keeps other processes out of their folder.
-        if (_host.Rooms.Count > 0) return Task.CompletedTask;
-        return _host.Parts.Database.CloseFilesAsync();
+        if (_host.Rooms.Count > 0) return;
+        await _host.Parts.Database.CloseFilesAsync().ConfigureAwait(false);
+        await _host.Parts.Scopes.DrainAsync(_host.Parts.Settings.Watchdog, cancellationToken).ConfigureAwait(false);
     }
 
     public async ValueTask DisposeAsync()

@@ -18,10 +18,17 @@ internal sealed class ProjectionService<TState>(string name, IRoomProjection<TSt
 
     private readonly ProjectedStore<TState> _store = services.GetRequiredService<ProjectedStore<TState>>();
     private readonly ILogger _logger = services.GetRequiredService<ILoggerFactory>().CreateLogger("Scuttlegen.Rooms");
+    private readonly RoomScopes _scopes = new(services, prepare: null);
     private volatile Opening? _opening;
 
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
         Task.FromResult(Check());
+
+    public override async Task StopAsync(CancellationToken cancellationToken)
+    {
+        await base.StopAsync(cancellationToken).ConfigureAwait(false);
+        await _scopes.DrainAsync(TimeProvider.System, cancellationToken).ConfigureAwait(false);
+    }
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -32,8 +39,7 @@ internal sealed class ProjectionService<TState>(string name, IRoomProjection<TSt
             try
             {
                 var log = await _store.WhenOpenedAsync(after: _opening?.Log, stoppingToken).ConfigureAwait(false);
-                var scopes = new RoomScopes(services, prepare: null);
-                var consumer = new ProjectionConsumer<TState>(log, number: 0, () => projection, scopes, room: "", LongestPause)
+                var consumer = new ProjectionConsumer<TState>(log, number: 0, () => projection, _scopes, room: "", LongestPause)
                 {
                     LogFailure = failure => _logger.TableNotWritten(failure, name),
                     Identity = log.StoreId.ToBytes(),

@@ -9,6 +9,8 @@ internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func
 {
     private static readonly AsyncLocal<bool> InHook = new();
 
+    private readonly RunningWork _running = new();
+
     /// <summary>Whether the caller is the application's hook, and not the work that it prepares.</summary>
     public static bool IsPreparing => InHook.Value;
 
@@ -17,7 +19,7 @@ internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func
 
     /// <summary>Runs work on the thread pool, without the ambient values of its caller.</summary>
     public Task<T> RunAsync<T>(string room, string? userId, Func<IServiceProvider, Task<T>> work) =>
-        CleanContext.RunAsync(() => RunNestedAsync(room, userId, work));
+        _running.StartAsync(() => RunNestedAsync(room, userId, work));
 
     /// <inheritdoc cref="RunAsync{T}"/>
     public Task RunAsync(string room, string? userId, Func<IServiceProvider, Task> work) => RunAsync(room, userId, async scope =>
@@ -25,6 +27,9 @@ internal sealed class RoomScopes(IServiceProvider services, Func<RoomScope, Func
         await work(scope).ConfigureAwait(false);
         return true;
     });
+
+    /// <inheritdoc cref="RunningWork.DrainAsync"/>
+    public Task DrainAsync(TimeProvider watchdog, CancellationToken cancellationToken) => _running.DrainAsync(watchdog, cancellationToken);
 
     /// <summary>Runs a part of other work of the same room, with the ambient values of that work.</summary>
     public async Task<T> RunNestedAsync<T>(string room, string? userId, Func<IServiceProvider, Task<T>> work)
