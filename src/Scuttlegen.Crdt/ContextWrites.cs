@@ -1,6 +1,6 @@
 namespace Scuttlegen.Crdt;
 
-/// <summary>What the members share that take a reducer's context, as in <c>Add(tag, context)</c>.</summary>
+/// <summary>Shared code of the writes that take a reducer's context, such as <c>Add(tag, context)</c>.</summary>
 /// <remarks>
 /// Each forwards to the overload with the update's source, dot and stamp, which the analyzers find by the names of its parameters.
 /// Last-writer-wins writes must not forward: their overloads settle ties differently, and stored logs depend on that.

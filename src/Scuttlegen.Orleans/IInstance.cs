@@ -6,7 +6,7 @@ using Orleans.Services;
 namespace Scuttlegen.Rooms;
 
 /// <summary>
-/// What instances ask of each other: the members of <see cref="IRoomRouter{TState}"/>, and <see cref="DeliverAsync"/>. Two builds of an
+/// The calls between instances: the members of <see cref="IRoomRouter{TState}"/>, and <see cref="DeliverAsync"/>. Two builds of an
 /// application run together during its upgrade. So a changed method needs a new alias: Orleans refuses a call with an unknown one.
 /// </summary>
 [Alias("Scuttlegen.Instance")]

@@ -112,7 +112,7 @@ internal sealed class ChainedChangeRule() : ReducerRule(Descriptor, needsCrdts: 
         _ => Callback.FoldIn(value) is { } fold ? [fold.Function.Value] : [],
     };
 
-    /// <summary>What a helper returns, or what its caller passes.</summary>
+    /// <summary>Follows a value to the results of a helper, or to the arguments of the helper's caller.</summary>
     private static IEnumerable<Found> InOtherBodies(IOperation value, Frame frame, Reading reading) => value switch
     {
         IInvocationOperation or IMethodReferenceOperation => reading.CalleesOf(value, frame)

@@ -82,7 +82,7 @@ internal sealed record HookModel(
 /// <summary>The guards, hooks and upcasts of a compilation.</summary>
 internal sealed record HookSet(EquatableArray<GuardModel> Guards, EquatableArray<HookModel> Hooks, EquatableArray<UpcastModel> Upcasts);
 
-/// <summary>What guards one kind and hangs on it, each in the order of the calls.</summary>
+/// <summary>The hooks of one kind of action, in the order in which they are called.</summary>
 internal sealed record KindHooks(
     EquatableArray<GuardBinding> Guards, EquatableArray<HookModel> Verifiers, HookModel? Signer, EquatableArray<HookModel> Admissions)
 {

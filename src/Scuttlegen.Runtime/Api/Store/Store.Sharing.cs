@@ -5,7 +5,7 @@ using Scuttlegen.Sync;
 
 namespace Scuttlegen;
 
-/// <content>What the store shares with other peers, and how to follow it.</content>
+/// <content>The members that concern other peers.</content>
 public abstract partial class Store<TState>
 {
     /// <summary>Whether this peer is up to date, and which of its updates are pending or rejected.</summary>
